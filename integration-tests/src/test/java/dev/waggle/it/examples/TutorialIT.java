@@ -49,6 +49,7 @@ class TutorialIT {
   private static final String SHELL =
       """
       export ACME=https://203.0.113.254:14000/dir ACME_CA_FILE=~/ca/api.crt DOCKER_CONFIG=~/docker
+      export SUDO_USER=anna
       curl() { command curl -fsS -m 20 --noproxy '*' --cacert ~/ca/root.crt --connect-to ::203.0.113.%d: "$@"; }
       if [ -d ~/shop ]; then . ~/waggle/env; cd ~/shop; elif [ -f ~/waggle/env ]; then . ~/waggle/env; fi
       """;

@@ -47,6 +47,9 @@ public final class Headers {
   /** The second credential of a console session, beside its cookie. The gate removes it. */
   public static final String KEY = "X-Waggle-Key";
 
+  /** Who runs the client, by its own word. It is only shown in the history. */
+  public static final String PERSON = "X-Waggle-Person";
+
   // On answers.
 
   /** Tells the console's page that its session has lost the right to write. */

@@ -185,7 +185,8 @@ public interface Connection extends AutoCloseable {
     /** Sends a POST whose answer may have any size. The caller checks the status. */
     public LocalHttpExchange stream(String path, Object body) {
       try {
-        return new LocalHttp(socket).send("POST", path, EngineJson.api().toJson(body), timeout);
+        return new LocalHttp(socket)
+            .send("POST", path, EngineJson.api().toJson(body), timeout, Person.HEADER);
       } catch (IOException e) {
         throw failure(path, e, "");
       }
@@ -209,7 +210,8 @@ public interface Connection extends AutoCloseable {
     public <T> T send(
         String method, String path, String json, Duration limit, AnswerReader<T> reader)
         throws IOException {
-      try (LocalHttpExchange exchange = new LocalHttp(socket).send(method, path, json, limit)) {
+      try (LocalHttpExchange exchange =
+          new LocalHttp(socket).send(method, path, json, limit, Person.HEADER)) {
         return reader.read(exchange);
       }
     }

@@ -54,7 +54,9 @@ final class DialStdio implements Connection {
                 kill(docker);
               }
             })) {
-      docker.getOutputStream().write(LocalHttp.request(method, path, json, Stream.of()));
+      docker
+          .getOutputStream()
+          .write(LocalHttp.request(method, path, json, Stream.of(Person.HEADER)));
       docker.getOutputStream().flush();
       T answer = reader.read(exchange);
       exchange.warning().ifPresent(warn);

@@ -7,6 +7,7 @@ import dev.waggle.cli.command.DockerCli;
 import dev.waggle.cli.command.Duplex;
 import dev.waggle.cli.command.ErrorResponse;
 import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Person;
 import dev.waggle.model.image.UploadTerms;
 import dev.waggle.model.meta.Words;
 import dev.waggle.node.LocalHttpExchange;
@@ -62,7 +63,10 @@ record ImageUpload(ImageApi api, DockerCli engine) {
       String query = "?repository=" + URLEncoder.encode(repository, UTF_8) + "&" + files.query();
       byte[] head =
           HttpHead.request("POST", Paths.IMAGE_UPLOAD + query, "waggle")
-              .with("Content-Type: application/octet-stream", "Content-Length: " + files.length())
+              .with(
+                  Person.HEADER,
+                  "Content-Type: application/octet-stream",
+                  "Content-Length: " + files.length())
               .bytes();
       // The manager reports progress, and may refuse, while the body is still being sent.
       Threads.daemon("upload", () -> write(head, files, line)).start();

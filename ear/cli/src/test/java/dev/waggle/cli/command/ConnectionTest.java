@@ -73,6 +73,20 @@ class ConnectionTest {
   }
 
   @Test
+  void each_request_names_the_person() throws IOException {
+    try (Connection far =
+        through(
+            """
+            while read -r line; do
+              case $line in X-Waggle-Person:*) status=204 ;; esac
+              [ ${#line} != 1 ] || printf 'HTTP/1.1 %s X\\r\\nContent-Length: 0\\r\\n\\r\\n' ${status:-400}
+            done
+            """)) {
+      assertThat(far.send("POST", "/", "", LIMIT).status()).isEqualTo(204);
+    }
+  }
+
+  @Test
   void no_content_does_not_wait_for_the_connection_to_end() throws IOException {
     try (Connection far = through("printf 'HTTP/1.1 204 X\\r\\n\\r\\nHTTP'; exec sleep 600")) {
       assertThat(far.send("DELETE", "/", "", LIMIT).body()).isEmpty();

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.access.SessionThreads;
+import dev.waggle.model.meta.Actor;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.protocol.Headers;
 import io.netty.util.concurrent.FastThreadLocal;
@@ -43,8 +44,8 @@ public final class GateFilter implements Filter {
 
   /**
    * The request attribute that names the caller: {@code uid 0} on this node, {@code uid 0 @ NODE}
-   * on another, {@code client NAME}, {@code anna @ HOST} or {@code node NODE}. Not set for an
-   * anonymous caller.
+   * on another, {@code client NAME}, {@code anna @ HOST} or {@code node NODE}. It includes the
+   * person that a client names ({@link Actor}). Not set for an anonymous caller.
    */
   public static final String ACTOR = "dev.waggle.gate.actor";
 
@@ -65,7 +66,9 @@ public final class GateFilter implements Filter {
     if (sharedServer) {
       ((HttpServletResponse) response).setHeader(Headers.SERVED, "1");
     }
-    actor(http).ifPresent(actor -> http.setAttribute(ACTOR, actor));
+    actor(http)
+        .map(actor -> Actor.withPerson(actor, http.getHeader(Headers.PERSON)))
+        .ifPresent(actor -> http.setAttribute(ACTOR, actor));
     Optional<Caller> caller = caller(http);
     Optional<Runnable> release =
         caller.orElse(null) instanceof Caller.ConsoleUser person

@@ -125,6 +125,38 @@ class GateFilterTest {
     assertThat(roles).filteredOn(seen("anonymous 127.0.0.1")::isUserInRole).isEmpty();
   }
 
+  private Object actorNamed(String person, String caller, String... forwardedFor)
+      throws IOException, ServletException {
+    Map<String, String> headers = new HashMap<>();
+    headers.put("X-Waggle-Gate", secret.headerValue());
+    headers.put("X-Waggle-Caller", caller);
+    headers.put("X-Waggle-Person", person);
+    for (String origin : forwardedFor) {
+      headers.put("X-Waggle-Forwarded-For", origin);
+    }
+    attributes.clear();
+    assertThat(filtered(Optional.of(secret), headers)).isPresent();
+    return attributes.get(GateFilter.ACTOR);
+  }
+
+  @Test
+  void the_person_at_a_client_is_added_to_the_caller_and_never_replaces_it()
+      throws IOException, ServletException {
+    String key = "key ci " + "a".repeat(64) + " shop";
+
+    assertThat(actorNamed("anna", "local uid=0 pid=1")).isEqualTo("uid 0 (for anna)");
+    assertThat(actorNamed("anna", "node m manager c", "uid 0 @ m"))
+        .isEqualTo("uid 0 (for anna) @ m");
+    assertThat(actorNamed("bob/run-7", "node m manager c", key))
+        .isEqualTo("client ci (for bob/run-7)");
+    for (String ignored : List.of("", "ci", "root", "a @ b", "a)", "a\u001b", "a".repeat(65))) {
+      assertThat(actorNamed(ignored, key)).isEqualTo("client ci");
+    }
+    assertThat(actorNamed("bob", consoleUser(1, "viewer"))).isEqualTo("anna @ host1");
+    assertThat(actorNamed("bob", "node w worker c")).isEqualTo("node w");
+    assertThat(actorNamed("bob", "anonymous 10.0.0.1")).isNull();
+  }
+
   private static String consoleUser(int session, String role) {
     return "person anna %s %025d host1 stored".formatted(role, session);
   }

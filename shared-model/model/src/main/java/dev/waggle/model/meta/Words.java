@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 
 /** Counts, lists of names and units, as messages show them. */
 public final class Words {
@@ -114,10 +116,19 @@ public final class Words {
         .replaceFirst("\\.?0*$", "");
   }
 
-  /** Formats the author of a change. Only uid 0 gets a name: it is root on every machine. */
+  /** Formats the author of a change, such as "anna (root @ NODE)". */
   public static String actor(String by) {
-    return by.equals("uid 0") || by.startsWith("uid 0 ")
-        ? "root" + by.substring("uid 0".length())
-        : by;
+    return actor(by, caller -> caller);
+  }
+
+  /**
+   * Only uid 0 gets a name: it is root on every machine.
+   *
+   * @param wording rewrites the authenticated caller, such as "root @ NODE"
+   */
+  public static String actor(String by, UnaryOperator<String> wording) {
+    String caller = wording.apply(Actor.authenticated(by).replaceFirst("^uid 0(?= |$)", "root"));
+    Matcher person = Actor.NAMED.matcher(by);
+    return person.find() ? person.group(1) + " (" + caller + ")" : caller;
   }
 }

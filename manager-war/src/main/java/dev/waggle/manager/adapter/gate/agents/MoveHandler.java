@@ -42,7 +42,6 @@ public final class MoveHandler implements Handler {
             request,
             Threads.perTask("gate-volume-move"),
             "move the data",
-            progress ->
-                ready.move(name, node, planOnly, request.caller().actor().orElse(""), progress)));
+            progress -> ready.move(name, node, planOnly, request.actor(), progress)));
   }
 }

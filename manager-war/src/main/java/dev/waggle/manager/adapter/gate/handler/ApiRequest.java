@@ -8,6 +8,7 @@ import dev.waggle.manager.adapter.gate.http.EngineDialect;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.model.meta.Actor;
 import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -51,6 +52,11 @@ public record ApiRequest(
   /** Returns the original caller of a forwarded request, else the direct caller. */
   public Caller origin() {
     return caller.onBehalfOf(head.headers().get(Headers.FORWARDED_FOR));
+  }
+
+  /** Returns the direct caller's name for the history, or "". */
+  public String actor() {
+    return Actor.withPerson(caller.actor().orElse(""), head.headers().get(Headers.PERSON));
   }
 
   /** Whether another manager's gate has forwarded it, and has run its handlers already. */

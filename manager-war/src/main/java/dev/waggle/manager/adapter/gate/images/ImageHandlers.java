@@ -56,11 +56,7 @@ public final class ImageHandlers implements AutoCloseable {
   private ImageAdded add(ApiRequest request, Progress progress) throws InterruptedException {
     try {
       return images()
-          .add(
-              request.value("source"),
-              request.value("repository"),
-              request.caller().actor().orElse(""),
-              progress);
+          .add(request.value("source"), request.value("repository"), request.actor(), progress);
     } catch (Refusal e) {
       // BuildKit's connection cannot carry the reason, so the client asks for the missing image.
       throw builds.recentEnd().orElse(e);

@@ -64,7 +64,7 @@ final class UploadHandler implements Handler {
             request.value("config"),
             Long.parseLong(size),
             stack(request),
-            request.caller().actor().orElse(""));
+            request.actor());
     long length = HttpUtil.getContentLength(request.head(), 0L);
     return NextHop.takenOver(client ->
         new ProgressAnswer(

@@ -17,6 +17,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Actor;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -96,7 +97,7 @@ public final class OneOffCommands {
 
   private static ServiceSpec madeBy(Draft draft, ServiceSpec job) {
     Map<String, String> labels = new TreeMap<>(job.labelsOrEmpty());
-    draft.actor().ifPresent(actor -> labels.put(OneOff.BY, actor));
+    draft.actor().ifPresent(actor -> labels.put(OneOff.BY, Actor.authenticated(actor)));
     return job.withLabels(labels);
   }
 

@@ -1,13 +1,10 @@
 package dev.waggle.manager.core.commands.session;
 
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ConsoleSessionId;
-import dev.waggle.model.id.Ids;
-import dev.waggle.model.id.NodeId;
-import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.ConsoleSession;
-import dev.waggle.model.object.Node;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -46,21 +43,12 @@ public record SessionSummary(
 
   /** Summarizes a session. In a creator like {@code uid 0 @ NODE}, shows the host name. */
   public static SessionSummary of(ConsoleSession session, ClusterState state, String hostname) {
-    String creator = Words.actor(session.createdBy());
-    int hostStart = creator.lastIndexOf(' ') + 1;
-    String host =
-        Optional.of(creator.substring(hostStart))
-            .filter(Ids::isWellFormed)
-            .flatMap(id -> state.nodes().get(new NodeId(id)))
-            .map(Node::hostname)
-            .filter(name -> !name.isEmpty())
-            .orElse(creator.substring(hostStart));
     return new SessionSummary(
         session.id(),
         session.name(),
         session.role(),
         session.createdAt(),
-        creator.substring(0, hostStart) + host,
+        Texts.withHostname(state, session.createdBy()),
         session.expiresAt(),
         session.isOpened(),
         !state.consoleSessions().contains(session.id()),

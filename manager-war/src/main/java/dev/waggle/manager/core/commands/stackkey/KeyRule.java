@@ -25,11 +25,11 @@ public record KeyRule<R>(Guard guard, Command<R> command) implements Command<R> 
 
   @Override
   public Verdict<R> decide(Draft draft, DecisionContext context) {
-    StackKey given = guard.key().orElseThrow();
+    StackKey key = guard.key().orElseThrow();
     // A run is marked with its maker, and a dry run has none.
-    StackKey key = new StackKey(given.stack(), draft.actor().orElse(given.actor()));
+    String actor = draft.actor().orElse(key.actor());
     Stack before = new Stack(draft.state(), key.stack());
-    R result = draft.onBehalfOf(key.actor(), () -> command.decide(draft, context)).orThrow();
+    R result = draft.onBehalfOf(actor, () -> command.decide(draft, context)).orThrow();
     Evidence evidence = guard.evidence();
     Ownership own = new Ownership(key, before, draft.state(), evidence.scan());
     KeyRefusals refusals = new KeyRefusals(evidence.places(), guard.inherited());

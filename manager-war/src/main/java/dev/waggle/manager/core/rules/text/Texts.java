@@ -92,7 +92,10 @@ public final class Texts {
   }
 
   public static String withHostname(ClusterState state, String actor) {
-    String author = Words.actor(actor);
+    return Words.actor(actor, caller -> resolveNode(state, caller));
+  }
+
+  private static String resolveNode(ClusterState state, String author) {
     int hostStart = author.lastIndexOf(' ') + 1;
     return Optional.of(author.substring(hostStart))
         .filter(Ids::isWellFormed)

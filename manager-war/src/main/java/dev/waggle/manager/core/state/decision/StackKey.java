@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * A client whose certificate is for one stack.
  *
- * @param actor its name in the history
+ * @param actor its authenticated name, without the person that the history adds
  */
 public record StackKey(String stack, String actor) {
   /** Whether a service with these labels is of the stack, or a run of it. */

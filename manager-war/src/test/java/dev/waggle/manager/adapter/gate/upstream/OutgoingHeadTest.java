@@ -41,6 +41,17 @@ class OutgoingHeadTest {
   }
 
   @Test
+  void the_person_reaches_the_leader_and_no_engine() {
+    HttpRequest request = request();
+    request.headers().set("X-Waggle-Person", "anna");
+    OutgoingHead head = new OutgoingHead(request, new Caller.Local(0, 1));
+
+    assertThat(head.toLeader("n", 0, Optional.empty()).headers().get("X-Waggle-Person"))
+        .isEqualTo("anna");
+    assertThat(head.toEngine().headers().names()).doesNotContain("X-Waggle-Person");
+  }
+
+  @Test
   void naming_the_length_as_meant_for_one_connection_does_not_unframe_the_body() {
     HttpHeaders headers = new OutgoingHead(request(), new Caller.Local(0, 1)).toEngine().headers();
     assertThat(headers.get("Content-Length")).isEqualTo("3");

@@ -104,7 +104,8 @@ class KeyRuleTest {
             .replace("app:1", "app:2");
 
     assertThat(key.deploy(next)).isEmpty();
-    assertThat(shop.stack().newest().orElseThrow().summary().toString()).contains("client ci");
+    assertThat(shop.stack().newest().orElseThrow().summary().toString())
+        .contains("client ci (for anna)");
     assertThat(key.refusal(() -> key.stacks.rollback("shop", json(Map.of())))).isEmpty();
     assertThat(shop.stack().service("shop_tool")).isEmpty();
     assertThat(key.deploy(next)).as("its volume is still its own").isEmpty();

@@ -19,6 +19,7 @@ import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.StackKey;
+import dev.waggle.model.meta.Actor;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.FileRunRequest;
 import dev.waggle.model.stack.RunRequest;
@@ -41,7 +42,8 @@ final class ShopKey implements RequestProposals.Manager {
           this,
           new RequestProposals.Facts(
               Optional.empty(),
-              Optional.of(KEY.actor()),
+              // The person must change nothing of what the key may do.
+              Optional.of(Actor.withPerson(KEY.actor(), "anna")),
               Optional.empty(),
               Optional.of(KEY),
               false),

@@ -46,19 +46,19 @@ final class NodeNameIndex {
 
   /** Returns the row's author and node, such as "anna @ host1". */
   Optional<String> author(HistoryRow row) {
-    return row.by()
-        .map(Words::actor)
-        .map(by -> {
-          int last = by.lastIndexOf(' ') + 1;
-          boolean endsInNode = by.contains(" @ ") || by.startsWith(NODE);
-          return endsInNode ? by.substring(0, last) + of(by.substring(last)) : by;
-        });
+    return row.by().map(by -> Words.actor(by, this::withHostname));
+  }
+
+  private String withHostname(String caller) {
+    int last = caller.lastIndexOf(' ') + 1;
+    boolean endsInNode = caller.contains(" @ ") || caller.startsWith(NODE);
+    return endsInNode ? caller.substring(0, last) + of(caller.substring(last)) : caller;
   }
 
   /** Returns the client who made the change, such as "anna"; empty for a policy. */
   Optional<String> clientName(HistoryRow row) {
-    Optional<String> author = row.isByClient() ? author(row) : Optional.empty();
-    return author.map(by -> by.contains(" @ ") ? by.substring(0, by.lastIndexOf(" @ ")) : by);
+    Optional<String> author = row.isByClient() ? row.by() : Optional.empty();
+    return author.map(by -> Words.actor(by, caller -> withHostname(caller).split(" @ ", 2)[0]));
   }
 
   /** Returns a task's name, such as "web.3", or just "web" for a global service. */

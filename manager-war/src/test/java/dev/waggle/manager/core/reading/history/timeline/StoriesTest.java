@@ -14,6 +14,7 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.reading.history.HistoryCursor;
 import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.reading.history.Recording;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;
 import java.util.ArrayDeque;
@@ -156,6 +157,17 @@ class StoriesTest {
             "anna rolled back web: image web:2 → alpine, placement",
             "anna updated web: image alpine → web:2, placement");
     assertThat(all().get(5).who()).contains("root @ n2");
+  }
+
+  @Test
+  void the_person_is_shown_before_the_login() {
+    String by = "uid 0 (for bob) @ " + nodeId("n1").value();
+    log.asked(by, service("web").replicas(3), task("web", 3).on("n1"));
+
+    assertThat(newest().text()).isEqualTo("bob (root) scaled web 2 → 3");
+    assertThat(newest().who()).contains("bob (root @ n1)");
+    assertThat(Texts.withHostname(log.state(), by)).isEqualTo("bob (root @ n1)");
+    assertThat(Texts.withHostname(log.state(), "client ci (for bob)")).isEqualTo("bob (client ci)");
   }
 
   @Test
