@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The result of loading a stack. With an error among the notes, the specs are incomplete.
@@ -86,6 +87,15 @@ public record LoadedStack(
         builds,
         unbuilt,
         keepDigest);
+  }
+
+  /** The paths of the files that have become configs, by those configs' names. */
+  public Map<String, String> mountedFiles() {
+    return supplies.stream()
+        .filter(supply -> !supply.secret() && mountedConfigs.contains(supply.name()))
+        .collect(
+            Collectors.toMap(
+                PayloadOrigin::name, supply -> supply.input().name(), (first, _) -> first));
   }
 
   public boolean isRefused() {

@@ -40,7 +40,9 @@ final class BuildArguments {
   Optional<Path> dockerfile = Optional.empty();
 
   private final List<String> words;
-  private final Map<String, String> contexts = new TreeMap<>();
+  final Map<String, String> contexts = new TreeMap<>();
+  private final Map<String, String> args = new HashMap<>();
+  private final String instructions;
   private final String service;
   private final Caller caller;
   private final Path project;
@@ -66,7 +68,7 @@ final class BuildArguments {
       file = file.isEmpty() ? "" : path;
       dockerfile = Optional.of(Path.of(path));
       try {
-        text = Files.readString(Path.of(path), StandardCharsets.ISO_8859_1);
+        text = new String(Files.readAllBytes(Path.of(path)), StandardCharsets.UTF_8);
       } catch (IOException e) {
         throw Failure.of("cannot read " + path, e);
       }
@@ -74,6 +76,7 @@ final class BuildArguments {
     if (!file.isEmpty()) {
       words.add("--file=" + file);
     }
+    instructions = text.replaceFirst("^\\uFEFF", "");
     findBases(text, new HashSet<>(build.contexts().keySet()));
     build
         .args()
@@ -91,6 +94,16 @@ final class BuildArguments {
             words.add("--ssh=" + id + (key.isEmpty() ? "" : "=" + existing("ssh key", key))));
     build.contexts().forEach((name, other) -> contexts.put(name, context(other)));
     words.add(context);
+  }
+
+  List<Dockerfile.Copy> copies() {
+    String option = "--target=";
+    return new Dockerfile(instructions, args)
+        .copies(
+            words.stream()
+                .filter(word -> word.startsWith(option) && !word.equals(option))
+                .map(word -> word.substring(option.length()))
+                .findAny());
   }
 
   private void findBases(String dockerfile, Set<String> defined) {
@@ -120,6 +133,7 @@ final class BuildArguments {
 
   /** Passes the value as a variable if it can, because all users can read a command line. */
   private void addArg(String name, String value) {
+    args.put(name, value);
     boolean isInherited = value.equals(caller.environment().get(name));
     if (!isInherited && !RESERVED.matcher(name).matches()) {
       environment.put(name, value);

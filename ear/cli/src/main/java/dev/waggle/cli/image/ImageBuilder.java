@@ -91,7 +91,11 @@ public final class ImageBuilder implements AutoCloseable {
    * @param where the value of {@code --build-on}
    */
   public Map<String, String> build(
-      LoadedStack stack, Set<String> services, Path project, Optional<String> where) {
+      LoadedStack stack,
+      Set<String> services,
+      Path project,
+      Optional<String> where,
+      BuildLeaks leaks) {
     Map<Build, Step> steps = new LinkedHashMap<>();
     Map<String, Build> builds = new LinkedHashMap<>(stack.builds());
     builds.keySet().retainAll(services);
@@ -108,6 +112,7 @@ public final class ImageBuilder implements AutoCloseable {
             .add(service));
     steps.values().forEach(step -> step.checkBases(stack.name()));
     steps.values().forEach(step -> step.checkKept(builds.values()));
+    steps.values().forEach(step -> leaks.check(Words.names(step.services()), step.arguments()));
     Map<String, String> built = new HashMap<>();
     Map<String, String> stored = new TreeMap<>();
     for (Step step : steps.values()) {

@@ -1,6 +1,7 @@
 package dev.waggle.cli.local;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,19 +14,45 @@ public record DockerIgnore(Path context, List<Rule> rules) {
 
   private static final Pattern TOKEN = Pattern.compile("\\*\\*/?|\\[[^]]+]|\\\\?.");
 
-  public record Rule(Pattern pattern, boolean isException) {}
+  public record Rule(String glob, Pattern pattern, boolean isException) {}
 
   public static DockerIgnore read(Path context) {
+    return read(context, context.resolve(".dockerignore"));
+  }
+
+  public static DockerIgnore read(Path context, Path file) {
     try {
       return new DockerIgnore(
           context,
-          Files.readAllLines(context.resolve(".dockerignore")).stream()
+          new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+              .replaceFirst("^\\uFEFF", "")
+              .lines()
               .filter(line -> !line.isBlank() && !line.startsWith("#"))
               .map(line -> rule(line.strip()))
               .toList());
     } catch (IOException | IllegalArgumentException _) {
-      return NONE;
+      return new DockerIgnore(context, List.of());
     }
+  }
+
+  /** Whether the pattern matches the name, or a directory above it. */
+  public static boolean matches(String glob, String name) {
+    try {
+      return rule("/" + glob).pattern().matcher(name).matches();
+    } catch (IllegalArgumentException _) {
+      return false; // the build refuses it
+    }
+  }
+
+  /** The line that matches just this file. */
+  public static String line(Path name) {
+    return name.toString().replaceAll("[*?\\[\\\\]", "\\\\$0").replaceFirst("^[!# ]", "/$0");
+  }
+
+  /** Whether an exception has the file's very name, as no {@code !src} or {@code !*} does. */
+  public boolean includesByName(Path file) {
+    String line = line(context.relativize(file)).replaceFirst("^/", "");
+    return rules.stream().anyMatch(rule -> rule.isException() && rule.glob().equals(line));
   }
 
   private static Rule rule(String line) {
@@ -36,7 +63,7 @@ public record DockerIgnore(Path context, List<Rule> rules) {
         clean.matches("\\*\\*[^*?\\[\\]\\\\]*") ? clean : clean.replaceAll("\\*\\*(?=[^/])", "**/");
     String regex =
         TOKEN.matcher(glob).replaceAll(token -> Matcher.quoteReplacement(regex(token.group())));
-    return new Rule(Pattern.compile(regex + "(/.*)?"), line.startsWith("!"));
+    return new Rule(clean, Pattern.compile(regex + "(/.*)?"), line.startsWith("!"));
   }
 
   private static String regex(String token) {

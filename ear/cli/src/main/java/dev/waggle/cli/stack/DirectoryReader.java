@@ -1,5 +1,6 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Target;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.spec.Payload;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +98,22 @@ final class DirectoryReader {
     return found;
   }
 
+  /** Returns the private ones of the mounted files that become configs. */
+  static Map<String, ClientDirectory> privateFiles(Project project, Collection<String> mounted) {
+    Map<String, ClientDirectory> found = new TreeMap<>();
+    for (String path : mounted) {
+      Path file = project.onDisk(path);
+      try {
+        if (Files.exists(file) && isPrivate(file, project.directory())) {
+          found.put(path, describeFile(file, false).withPrivateFiles(List.of(".")));
+        }
+      } catch (IOException e) {
+        throw Failure.of("cannot read " + file, e);
+      }
+    }
+    return found;
+  }
+
   private static ClientDirectory describeFile(Path file, boolean isOutside) {
     ClientDirectory found = ClientDirectory.ofFile(file.toFile().length());
     return isOutside
@@ -114,6 +132,9 @@ final class DirectoryReader {
       require(!isOutside, "is outside the project");
       if (use.role() == Role.DATA) {
         return found;
+      }
+      if (isPrivate(root, project)) {
+        privateFiles.add(".");
       }
       addAll(root);
       return found.withArchive(Optional.of(archive.pack())).withPrivateFiles(privateFiles);
@@ -159,9 +180,7 @@ final class DirectoryReader {
   private Entry entry(Path file, String name) throws IOException {
     PosixFileAttributes attributes = attributes(file);
     require(!attributes.isOther(), "has the socket, pipe or device " + name);
-    // The project's directory shows what the umask alone takes away.
-    if (!attributes.isSymbolicLink()
-        && readers(attributes.permissions()) < readers(Files.getPosixFilePermissions(project))) {
+    if (!attributes.isSymbolicLink() && isPrivate(file, project)) {
       privateFiles.add(name);
     }
     if (attributes.isDirectory()) {
@@ -185,6 +204,12 @@ final class DirectoryReader {
           "");
       return entry;
     }
+  }
+
+  /** The project's directory shows what the umask alone takes away. */
+  private static boolean isPrivate(Path file, Path project) throws IOException {
+    return readers(Files.getPosixFilePermissions(file))
+        < readers(Files.getPosixFilePermissions(project));
   }
 
   /** Ranks who may read: only the owner, the group too, or all. */

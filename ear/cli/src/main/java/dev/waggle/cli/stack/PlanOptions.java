@@ -3,10 +3,12 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.image.BuildLeaks;
 import dev.waggle.cli.image.ImageBuilder;
 import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.Build;
+import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
@@ -95,11 +97,7 @@ final class PlanOptions extends ComposeOptions {
     DeployRequest request =
         DeployRequest.of(project.usedSources())
             .withDialect(Optional.of(chosen))
-            .withDirectories(
-                stackRules >= StackMemory.DATA_STAYS
-                        && loaded.binds().stream().anyMatch(bind -> bind.use().isPresent())
-                    ? Optional.of(new DigestReader(project, loaded).readAll())
-                    : Optional.empty())
+            .withDirectories(directories(project, loaded, stackRules))
             .withRules(rules.map(Integer::valueOf))
             .withKeep(project.kept().map(KeptValues::inputs).orElse(List.of()))
             .withPrune(prune)
@@ -130,7 +128,12 @@ final class PlanOptions extends ComposeOptions {
         stack,
         request.withImages(
             willBuild || builds.fromRegistry
-                ? Optional.of(images(loaded, project, builder))
+                ? Optional.of(
+                    images(
+                        loaded,
+                        project,
+                        builder,
+                        PrivateInputs.of(project, call.caller(), loaded, chosen)))
                 : Optional.empty()),
         willBuild ? beforeBuild : Optional.empty());
   }
@@ -140,15 +143,28 @@ final class PlanOptions extends ComposeOptions {
     call.terminal().printErr(kept.describe(call.caller().environment()));
   }
 
+  private static Optional<Map<String, ClientDirectory>> directories(
+      Project project, LoadedStack loaded, int rules) {
+    boolean looks =
+        rules >= StackMemory.DATA_STAYS
+            && loaded.binds().stream().anyMatch(bind -> bind.use().isPresent());
+    Map<String, ClientDirectory> found =
+        new TreeMap<>(looks ? new DigestReader(project, loaded).readAll() : Map.of());
+    found.putAll(DirectoryReader.privateFiles(project, loaded.mountedFiles().values()));
+    return looks || !found.isEmpty() ? Optional.of(found) : Optional.empty();
+  }
+
   private Set<String> toBuild(LoadedStack loaded) {
     return serviceToRun.map(loaded::buildsFor).orElse(loaded.builds().keySet());
   }
 
   /** A service that a run does not need keeps the placeholder that the loader gave it. */
-  private Map<String, String> images(LoadedStack loaded, Project project, ImageBuilder builder) {
+  private Map<String, String> images(
+      LoadedStack loaded, Project project, ImageBuilder builder, BuildLeaks leaks) {
     Set<String> all = loaded.builds().keySet();
     Map<String, String> images =
-        new TreeMap<>(builder.build(loaded, toBuild(loaded), project.directory(), builds.buildOn));
+        new TreeMap<>(
+            builder.build(loaded, toBuild(loaded), project.directory(), builds.buildOn, leaks));
     all.forEach(one -> images.putIfAbsent(one, loaded.service(one).orElseThrow().imageOrEmpty()));
     return images;
   }

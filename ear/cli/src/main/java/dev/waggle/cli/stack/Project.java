@@ -252,6 +252,19 @@ final class Project implements Sources {
     return entry;
   }
 
+  StackSource withAllProfiles() {
+    return request.withProfiles(List.of("*"));
+  }
+
+  /** Reads a file that is not to be sent. */
+  Entry peek(String path, int maxBytes) {
+    Entry entry =
+        piped.containsKey(path) ? new Content(piped.get(path)) : readDisk(path, maxBytes + 1);
+    return entry instanceof Content content && content.bytes().size() > maxBytes
+        ? Absent.TOO_LARGE
+        : entry;
+  }
+
   private Entry readDisk(String path, int bytes) {
     try {
       // Opening a FIFO would block.

@@ -103,6 +103,19 @@ class DirectoryReaderTest {
   }
 
   @Test
+  void a_private_mounted_file_or_directory_is_reported() throws IOException {
+    session.file("key", "k");
+    Files.setAttribute(session.project, "unix:mode", 0755);
+    Files.setAttribute(session.project.resolve("key"), "unix:mode", 0600);
+    Files.setAttribute(session.project.resolve("conf"), "unix:mode", 0700);
+    Files.setAttribute(session.project.resolve("conf/a"), "unix:mode", 0644);
+    assertThat(deploy("./key:/k:ro, ./conf/a:/a:ro")).containsOnlyKeys("key");
+    assertThat(deploy("./key:/k:ro, ./conf:/c:ro").values())
+        .hasSize(2)
+        .allMatch(found -> found.privateFiles().contains("."));
+  }
+
+  @Test
   void files_that_stay_binds_are_reported_without_their_bytes() throws IOException {
     session.file("db.sqlite", "rows");
     session.file("dump.sql", "x".repeat(1 << 20));

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param identity boot id and inode, as a node would report them for this very directory
  * @param codeFile a file in it, if it holds the code of a build. A node with that file has the code
  * @param file whether the source is no directory, but a file that has not become a config
- * @param privateFiles the entries of the archive that fewer users can read than the project
+ * @param privateFiles the entries of the archive that fewer users can read than the project, and
+ *     {@code .} if that holds for the source itself
  * @param digests present if {@link DirectoryUse#mustMatch}, unless the client is older
  */
 @RecordBuilder

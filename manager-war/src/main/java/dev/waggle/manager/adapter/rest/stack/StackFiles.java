@@ -10,6 +10,7 @@ import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.data.deploy.HidingVolumes;
+import dev.waggle.manager.core.commands.data.deploy.PrivateFiles;
 import dev.waggle.manager.core.commands.data.deploy.StackData;
 import dev.waggle.manager.core.commands.stack.FailedLookups;
 import dev.waggle.manager.core.commands.stack.FileRun;
@@ -252,9 +253,12 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             DataScan.NONE,
             loaded.inactive(),
             pins.checkedLogins(found));
-    return new StackData(
-            stack, loaded.binds(), bindSources(), request.directories().isPresent(), disks)
-        .applyTo(InterfaceNames.fit(stack, LoopbackPorts.fit(stack, wanted)));
+    DesiredStack withData =
+        new StackData(
+                stack, loaded.binds(), bindSources(), request.directories().isPresent(), disks)
+            .applyTo(InterfaceNames.fit(stack, LoopbackPorts.fit(stack, wanted)));
+    return new PrivateFiles(stack, request.directories().orElse(Map.of()), loaded.mountedFiles())
+        .applyTo(withData, needsImage);
   }
 
   /** What the client has found. The console only sends the files themselves. */

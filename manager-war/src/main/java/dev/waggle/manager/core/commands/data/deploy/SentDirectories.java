@@ -146,17 +146,18 @@ final class SentDirectories {
               "has links that lead out of it: %s. As in a bind, they point into the container. To send such a file, copy it in"
                   .formatted(Words.names(links))));
     }
-    bind.relative()
-        .map(found::get)
-        .map(ClientDirectory::privateFiles)
-        .filter(files -> !files.isEmpty())
-        .ifPresent(files ->
-            notes.add(
-                note(
-                    bind,
-                    Note.Level.WARNING,
-                    "has private files: %s. Once they are sent, all users in the container can read them. Move them out, or confirm that with \"chmod o+r\""
-                        .formatted(Words.names(files)))));
+    Optional<DirectoryArchive> before = stored.flatMap(DirectoryArchive::unpack);
+    List<String> kept =
+        before.map(old -> PrivateFiles.keepLacking(stack, name, old, archive)).orElse(List.of());
+    if (!kept.isEmpty()) {
+      sent = Optional.of(archive.pack());
+      notes.add(
+          note(
+              bind,
+              Note.Level.INFO,
+              "keeps the private %s, which this checkout lacks. To remove such a file, first deploy it empty"
+                  .formatted(Words.names(kept))));
+    }
     supplies.stream()
         .filter(supply -> supply.secret() && supply.input().kind() == Input.Kind.FILE)
         .map(supply -> supply.input().name())
@@ -171,7 +172,7 @@ final class SentDirectories {
                         + file
                         + ", and a config can be read back: move that file out")));
     // Another client may compress the same files to other bytes.
-    boolean isUnchanged = stored.flatMap(DirectoryArchive::unpack).equals(Optional.of(archive));
+    boolean isUnchanged = before.equals(Optional.of(archive));
     return new ConfigSpec(
         Optional.of(name),
         Optional.of(Map.of(Labels.STACK, stack.name())),

@@ -281,13 +281,6 @@ class StackDirectoriesTest extends MovedProject {
     assertThat(isSent()).isTrue();
   }
 
-  @Test
-  void private_files_are_named() {
-    conf("laptop", "key=1");
-    directories.replaceAll((_, found) -> found.withPrivateFiles(List.of("key")));
-    assertThat(deploy(READER).notes().toString()).contains("WARNING", "private files: key");
-  }
-
   @ParameterizedTest
   @CsvSource({"laptop,/etc/traefik,1", "laptop,/conf,1", "n2,/etc/traefik,0"})
   void settings_that_a_writer_keeps_from_being_sent_warn(String client, String target, int count) {
