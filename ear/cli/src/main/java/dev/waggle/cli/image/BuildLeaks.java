@@ -33,7 +33,9 @@ import java.util.stream.Stream;
  * @param envFiles likewise
  */
 public record BuildLeaks(Caller caller, Set<Path> secrets, Set<Path> envFiles) {
-  private static final Pattern ENV_FILE = Pattern.compile("\\.env\\..+|.*\\.env");
+  private static final Pattern ENV_FILE =
+      Pattern.compile(
+          "\\.env\\..+|.*\\.env(\\.[\\w-]+(?<!\\.(?:[cm]?[jt]sx?|py|rb|php|go|md|json)))?");
   private static final Pattern PUBLIC =
       Pattern.compile(".*\\.(example|sample|template|dist|pub)(\\.env)?");
 
@@ -125,9 +127,7 @@ public record BuildLeaks(Caller caller, Set<Path> secrets, Set<Path> envFiles) {
   private boolean isVariant(Path file) {
     String name = file.getFileName().toString();
     Path plain = file.resolveSibling(name.substring(0, Math.max(0, name.lastIndexOf('.'))));
-    return secrets.contains(plain)
-        || envFiles.contains(plain)
-        || (plain.toString().endsWith(".env") && Files.isRegularFile(plain));
+    return secrets.contains(plain) || envFiles.contains(plain);
   }
 
   private static boolean takes(Copy copy, Path root, Path file) {

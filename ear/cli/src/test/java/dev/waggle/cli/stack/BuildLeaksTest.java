@@ -123,7 +123,7 @@ class BuildLeaksTest {
             "a/[pw].staging",
             "api/.env",
             "backup.env",
-            "backup.env.staging",
+            "db.env.staging",
             "keys",
             "keys.staging");
     files(all.toArray(String[]::new));
