@@ -89,7 +89,12 @@ class ReleasedSchemaTest {
    * Subtypes and enum values that the previous release does not know, each with the reason why it
    * never receives it. It could not parse it, and a manager stops at such a log entry.
    */
-  private static final Map<String, String> NEVER_MET = Map.of();
+  private static final Map<String, String> NEVER_MET =
+      Map.of(
+          "ObjectKind.STACK_VALUES",
+          "stored only once all managers know it",
+          "StoredObject.StackValues",
+          "the same");
 
   private final List<String> troubles = new ArrayList<>();
   private final List<String> added = new ArrayList<>();

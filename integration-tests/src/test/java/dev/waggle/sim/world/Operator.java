@@ -187,6 +187,7 @@ public final class Operator {
     return StackCommand.rollback(
         stack,
         new RollbackRequest(Optional.empty(), Optional.empty(), Optional.empty(), ""),
+        (_, wanted) -> wanted,
         new LogCodec());
   }
 

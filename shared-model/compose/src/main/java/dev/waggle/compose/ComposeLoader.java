@@ -74,11 +74,7 @@ public final class ComposeLoader {
                 + YamlText.of(composeLoader.project.orElseThrow().root()));
   }
 
-  /** Returns the variables that the env files of a stored source define. */
-  public static Map<String, String> fileVariables(Dialect dialect, StackSource stored) {
-    return fileVariables(dialect, stored, Sources.of(stored));
-  }
-
+  /** Returns the variables that the env files define. */
   public static Map<String, String> fileVariables(
       Dialect dialect, StackSource request, Sources sources) {
     try {
@@ -123,7 +119,7 @@ public final class ComposeLoader {
         result.specs(),
         notes.all(),
         List.copyOf(recording.missing),
-        List.copyOf(recording.found),
+        loader.uses(),
         result.supplies(),
         loader
             .keptSource(recording.files, recording.variables, result.supplies())

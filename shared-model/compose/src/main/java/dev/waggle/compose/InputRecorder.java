@@ -7,13 +7,15 @@ import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
+import dev.waggle.model.values.FileRole;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads each input once, within a request's limits, and records found and missing inputs. */
+/** Reads each input once, within a request's limits, and records them and the missing ones. */
 final class InputRecorder implements Inputs {
   private static final int MAX_FILES = 200;
 
@@ -22,7 +24,7 @@ final class InputRecorder implements Inputs {
 
   final Map<String, Payload> files = new TreeMap<>();
   final Map<String, String> variables = new TreeMap<>();
-  final Set<Input> found = new LinkedHashSet<>();
+  private final Set<String> values = new HashSet<>();
   final Set<Input> missing = new LinkedHashSet<>();
 
   private final Map<String, Node> escapingLinks = new TreeMap<>();
@@ -36,14 +38,14 @@ final class InputRecorder implements Inputs {
   }
 
   @Override
-  public Optional<Payload> file(Node at, String path, int maxBytes, Need need) {
+  public Optional<Payload> file(Node at, String path, int maxBytes, Need need, FileRole role) {
     if (path.chars().anyMatch(Character::isISOControl)) {
       if (need != Need.PROBE) {
         notes.error(at, "the path has a control character; correct it");
       }
       return Optional.empty();
     }
-    Sources.Entry entry = read(at, path, maxBytes);
+    Sources.Entry entry = read(at, path, maxBytes, role);
     return switch (entry) {
       case Sources.Content content -> Optional.of(content.bytes());
       case Sources.Absent reason -> {
@@ -72,17 +74,6 @@ final class InputRecorder implements Inputs {
     Budget.checkLength(Node.at("", 0), "a variable", value.orElse("").length());
     if (value.isPresent()) {
       variables.put(name, value.get());
-      found.add(new Input(Input.Kind.VARIABLE, name));
-    }
-    return value;
-  }
-
-  @Override
-  public Optional<Payload> secret(Input.Kind kind, String name) {
-    Input input = new Input(kind, name);
-    Optional<Payload> value = sources.secret(input);
-    if (value.isPresent()) {
-      found.add(input);
     }
     return value;
   }
@@ -93,7 +84,7 @@ final class InputRecorder implements Inputs {
       escapingLinks.put(path, at);
       return Optional.empty();
     }
-    return file(at, path, maxBytes, Need.PROBE);
+    return file(at, path, maxBytes, Need.PROBE, FileRole.PLAIN);
   }
 
   /**
@@ -113,28 +104,32 @@ final class InputRecorder implements Inputs {
   }
 
   @Override
-  public boolean needsAllInputs() {
-    return sources.needsAllInputs();
-  }
-
-  @Override
   public void missingVariable(Node at, String name, String advice) {
     notes.error(
         at, "the variable " + name + " needs a value: " + (advice.isBlank() ? "set it" : advice));
     addMissing(Input.Kind.VARIABLE, name);
   }
 
-  private Sources.Entry read(Node at, String path, int maxBytes) {
+  private Sources.Entry read(Node at, String path, int maxBytes, FileRole role) {
     // People switch an env file off with /dev/null.
-    Payload cached = path.equals("/dev/null") ? Payload.of(new byte[0]) : files.get(path);
-    if (cached != null) {
-      return cached.size() > maxBytes ? Sources.Absent.TOO_LARGE : new Sources.Content(cached);
+    if (path.equals("/dev/null")) {
+      return new Sources.Content(Payload.of(new byte[0]));
     }
-    Sources.Entry entry = sources.read(path, maxBytes);
+    Optional<Payload> cached = Optional.ofNullable(files.get(path));
+    // As a value, a file may differ from the one that was sent.
+    if (cached.isPresent() && (role == FileRole.PLAIN || values.contains(path))) {
+      return Sources.Entry.of(cached, maxBytes);
+    }
+    Sources.Entry entry =
+        role == FileRole.PLAIN
+            ? sources.read(path, maxBytes)
+            : sources.readValue(path, maxBytes, role);
     if (entry instanceof Sources.Content content) {
       files.put(path, content.bytes());
-      found.add(new Input(Input.Kind.FILE, path));
-      size += content.bytes().size();
+      if (role != FileRole.PLAIN) {
+        values.add(path);
+      }
+      size += content.bytes().size() - cached.map(Payload::size).orElse(0);
       if (files.size() > MAX_FILES || size > MAX_BYTES) {
         throw new LoadException(
             at,

@@ -10,6 +10,7 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.WrittenBind;
+import dev.waggle.model.values.ValueUse;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
  * The result of loading a stack. With an error among the notes, the specs are incomplete.
  *
  * @param missing files and required variables that were not there; each has an error, too
- * @param found the files and variables that the sources gave, also those that are not kept
+ * @param uses where the files use each variable and file, also one that is missing
  * @param supplies what fills each secret and config, also if no later load can restore it
  * @param places where each service is defined, by its name in the swarm, as a note without text. It
  *     also has the labels, by {@code TraefikLabels.place}, and keys and definitions by {@link
@@ -38,7 +39,7 @@ public record LoadedStack(
     StackSpecs specs,
     List<Note> notes,
     List<Input> missing,
-    List<Input> found,
+    Map<Input, Set<ValueUse>> uses,
     List<PayloadOrigin> supplies,
     KeptSource kept,
     Map<String, Note> places,
@@ -77,7 +78,7 @@ public record LoadedStack(
         specs,
         others,
         missing,
-        found,
+        uses,
         supplies,
         kept,
         places,

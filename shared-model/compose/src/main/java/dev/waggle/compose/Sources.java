@@ -2,15 +2,20 @@ package dev.waggle.compose;
 
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.spec.Payload;
-import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.values.FileRole;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The loader's files and variables. Paths are normalized, and project-relative or absolute. */
 public interface Sources {
-  sealed interface Entry {}
+  sealed interface Entry {
+    static Entry of(Optional<Payload> file, int maxBytes) {
+      return file.<Entry>map(
+              bytes -> bytes.size() > maxBytes ? Absent.TOO_LARGE : new Content(bytes))
+          .orElse(Absent.MISSING);
+    }
+  }
 
   /** A file within the size that was asked for. */
   record Content(Payload bytes) implements Entry {}
@@ -27,14 +32,12 @@ public interface Sources {
 
   Optional<String> variable(String name);
 
-  /** Returns an input recovered from a stored secret. Use it only as the data of a secret. */
-  default Optional<Payload> secret(Input input) {
-    return Optional.empty();
+  /** Reads an env file or a secret's file, which is a value of the stack. */
+  default Entry readValue(String path, int maxBytes, FileRole role) {
+    return read(path, maxBytes);
   }
 
-  /**
-   * Whether a variable without a value or default, and a file that is refused, count as missing.
-   */
+  /** Whether a file that is refused counts as missing. */
   default boolean needsAllInputs() {
     return false;
   }
@@ -51,28 +54,15 @@ public interface Sources {
 
   /** Returns sources that hold only the files and variables of a request. */
   static Sources of(StackSource request) {
-    return of(request, Map.of(), BuiltImages.onManager(Optional.empty(), List.of()));
-  }
-
-  static Sources of(StackSource request, Map<Input, Payload> secrets, BuiltImages images) {
     return new Sources() {
       @Override
       public BuiltImages images() {
-        return images;
-      }
-
-      @Override
-      public Optional<Payload> secret(Input input) {
-        return Optional.ofNullable(secrets.get(input));
+        return BuiltImages.onManager(Optional.empty(), List.of());
       }
 
       @Override
       public Entry read(String path, int maxBytes) {
-        Payload bytes = request.files().get(path);
-        if (bytes == null) {
-          return Absent.MISSING;
-        }
-        return bytes.size() > maxBytes ? Absent.TOO_LARGE : new Content(bytes);
+        return Entry.of(Optional.ofNullable(request.files().get(path)), maxBytes);
       }
 
       @Override

@@ -40,7 +40,7 @@ class KeptSourceTest {
   void a_variable_that_also_reaches_a_spec_stays() {
     Folder folder =
         Folder.of(Folder.WEB + "    user: $URL\n" + SECRET).file(".env", "P=p\nURL=a$P");
-    assertThat(folder.load(folder.load().kept().source())).isEqualTo(folder.load());
+    assertThat(folder.load(folder.load().kept().source()).specs()).isEqualTo(folder.load().specs());
   }
 
   @Test
@@ -86,7 +86,7 @@ class KeptSourceTest {
           .noneMatch(file -> new String(file.bytes(), UTF_8).contains("hunter"));
       assertThat(folder.load(kept))
           .usingRecursiveComparison()
-          .ignoringFields("found")
+          .ignoringFields("uses")
           .isEqualTo(folder.load());
     }
   }

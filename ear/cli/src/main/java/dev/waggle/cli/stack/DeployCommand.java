@@ -39,7 +39,10 @@ public final class DeployCommand extends StackCommand.WithLogins {
       PlanOptions.Request request = options.load(project, call, api, logins, builder);
       return new Deployment(request.stack(), rollout, api, call.terminal(), logins)
           .deploy(
-              request.body().withMessage(message.join()), request.beforeBuild(), rollbackOnFailure);
+              request.body().withMessage(message.join()),
+              project.records,
+              request.beforeBuild(),
+              rollbackOnFailure);
     }
   }
 }

@@ -37,7 +37,10 @@ record Deployment(
   private record Applied(StackPlan plan, StackDeployed deployed) {}
 
   int deploy(
-      DeployRequest request, Optional<NewestRevision> beforeBuild, boolean rollbackOnFailure) {
+      DeployRequest request,
+      CheckoutRecords records,
+      Optional<NewestRevision> beforeBuild,
+      boolean rollbackOnFailure) {
     Applied applied =
         write(
             new Write(
@@ -48,6 +51,7 @@ record Deployment(
             options.check,
             shouldPrompt());
     StackDeployed deployed = applied.deployed();
+    deployed.record().ifPresent(record -> records.write(record, terminal));
     int exit = follow(applied);
     if (exit == Exit.FAILED && rollbackOnFailure && (deployed.changed() || isDeployUnconverged())) {
       new Deployment(stack, options, api.forRollback(), terminal, logins).undo(deployed.revision());

@@ -39,19 +39,6 @@ record KeptValues(KeptNames names, List<Input> inputs) {
     return MARK + variable + "--";
   }
 
-  /** A CI system gives an empty variable for a secret that it does not have. */
-  void refuseBlanks(Map<String, String> shell) {
-    List<String> blank =
-        variables(inputs).stream()
-            .filter(name -> "".equals(shell.get(name)) && !names.empty().contains(name))
-            .toList();
-    if (!blank.isEmpty()) {
-      throw new Failure(
-          "an empty value would replace the kept one of %s: unset it, or deploy without --keep"
-              .formatted(Words.names(blank)));
-    }
-  }
-
   /**
    * A placeholder is no valid port or number, so errors are left to the leader. But it does not
    * build, does not learn of an input that cannot be read here, and cannot tell why a file has no
@@ -77,38 +64,25 @@ record KeptValues(KeptNames names, List<Input> inputs) {
   private static Note neverDeployed(Input input) {
     String text =
         input.kind() == Input.Kind.FILE
-            ? "the file %s cannot be sent from here, and is not kept: provide it, or deploy once from where it is"
-            : "the variable %s is not set here, and was never deployed: set it, or deploy once from where it is";
+            ? "the file %s cannot be sent from here, and the stack does not have it: provide it, or deploy once from where it is"
+            : "the variable %s is not set here, and the stack has no value for it: set it here, or with \"waggle stack env set\"";
     return Note.info("")
         .withMessage(Note.Level.ERROR, text.formatted(Printable.line(input.name())));
   }
 
-  /** Names what is kept, but for the variables that this shell has. */
-  String describe(Map<String, String> shell) {
-    List<String> used =
-        inputs.stream()
-            .filter(it -> it.kind() == Input.Kind.FILE || !shell.containsKey(it.name()))
-            .map(it -> Printable.line(it.name()))
-            .toList();
-    return "Keeping from revision %s: %s"
-        .formatted(
-            names.revision(), used.isEmpty() ? "nothing is missing here" : String.join(", ", used));
-  }
-
-  /**
-   * An argument without a value may have had one from {@code .env}, and no revision stores that.
-   */
+  /** A build runs here, and has only what is here. */
   void refuseInBuild(String service, Build build, Map<String, String> shell) {
     List<String> needed =
         Stream.concat(
                 variables(inputs).stream().filter(name -> build.mentions(placeholder(name))),
                 build.args().values().stream()
                     .filter(arg -> arg.in(shell).isEmpty())
-                    .flatMap(arg -> arg.variable().stream()))
+                    .flatMap(arg -> arg.variable().stream())
+                    .filter(variables(inputs)::contains))
             .toList();
     if (!needed.isEmpty()) {
       throw new Failure(
-          "the build of %s needs %s, and no kept value leaves the swarm: set that in this command's environment"
+          "the build of %s needs %s, which only the stack has: run \"waggle stack env pull\", or set that in this command's environment"
               .formatted(service, Words.names(needed)));
     }
   }

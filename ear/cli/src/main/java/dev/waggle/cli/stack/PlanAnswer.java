@@ -5,8 +5,10 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackPlan;
+import dev.waggle.model.values.ValuePlan;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -61,6 +63,7 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
                     stack.dialect() == Dialect.DOCKER ? ", in dialect docker" : "",
                     hasChanges() ? "" : " no changes."));
     rows(stack.changes()).forEach(page::row);
+    stack.values().ifPresent(values -> page.section("Values", valueLines(values)));
     if (hasChanges()) {
       page.section("Data", stack.data().stream().map(line -> line.name() + ": " + line.text()));
       page.section(
@@ -81,6 +84,27 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
       lines.add("This plan needs --use-data " + String.join(",", stack.useData()));
     }
     return lines;
+  }
+
+  /** One line for each kind of change and its source, since a first deploy may bring a hundred. */
+  private static Stream<String> valueLines(ValuePlan values) {
+    Map<String, List<String>> groups = new LinkedHashMap<>();
+    for (ValuePlan.Change change : values.changes()) {
+      String verb =
+          switch (change.action()) {
+            case CREATE -> "added";
+            case REMOVE -> "removed";
+            case UPDATE, RUN, RETRY -> "changed";
+          };
+      groups
+          .computeIfAbsent((verb + " " + change.source()).strip(), _ -> new ArrayList<>())
+          .add(change.name());
+    }
+    groups.put("not used by any service", values.unused());
+    groups.put("kept", values.kept());
+    groups.values().removeIf(List::isEmpty);
+    return groups.entrySet().stream()
+        .map(group -> group.getKey() + ": " + String.join(", ", group.getValue()));
   }
 
   private String totals() {

@@ -12,8 +12,11 @@ import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.values.Assignment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,8 +31,12 @@ import picocli.CommandLine.Option;
 final class PlanOptions extends ComposeOptions {
   @Mixin final OnlyOption only = new OnlyOption();
 
+  /** Every deploy keeps. A leader of 0.6 does not, so it is refused with this. */
   @Option(names = "--keep")
   boolean keep;
+
+  @Option(names = "--empty", paramLabel = "NAME")
+  List<String> empty = new ArrayList<>();
 
   @Option(names = "--prune")
   boolean prune;
@@ -66,12 +73,13 @@ final class PlanOptions extends ComposeOptions {
     Terminal terminal = call.terminal();
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
-    if (keep) {
-      keep(project, stack, chosen, call, api);
+    StackDefaults defaults = api.defaults(stack);
+    if (serviceToRun.isEmpty()) {
+      keep(project, defaults, chosen, keep || !empty.isEmpty());
     }
     project.alsoBuild(service ->
         builds.isBuilt(service, stack, api, serviceToRun.isEmpty() ? terminal::printErr : _ -> {}));
-    int stackRules = rules.map(Integer::valueOf).orElseGet(() -> api.rules(stack));
+    int stackRules = rules.map(Integer::valueOf).orElse(defaults.rules());
     LoadedStack loaded = only.load(project, stack, chosen, stackRules);
     String namesake = stack + "_" + stack;
     if (name.isPresent()
@@ -100,6 +108,10 @@ final class PlanOptions extends ComposeOptions {
             .withDirectories(directories(project, loaded, stackRules))
             .withRules(rules.map(Integer::valueOf))
             .withKeep(project.kept().map(KeptValues::inputs).orElse(List.of()))
+            .withCheckout(project.checkout())
+            .withSet(
+                Optional.of(empty.stream().map(one -> Assignment.set(one, "")).toList())
+                    .filter(set -> !set.isEmpty()))
             .withPrune(prune)
             .withRegistryAuth(logins.map(all -> all.of(registries)))
             .withStrict(strict)
@@ -138,9 +150,13 @@ final class PlanOptions extends ComposeOptions {
         willBuild ? beforeBuild : Optional.empty());
   }
 
-  static void keep(Project project, String stack, Dialect dialect, Invocation call, StackApi api) {
-    KeptValues kept = project.keep(api.kept(stack), dialect);
-    call.terminal().printErr(kept.describe(call.caller().environment()));
+  static void keep(Project project, StackDefaults defaults, Dialect dialect, boolean isRequired) {
+    if (defaults.kept().isPresent()) {
+      project.keep(defaults.kept().get(), dialect);
+    } else if (isRequired) {
+      throw new Failure(
+          "the leader runs Waggle 0.6, which stores no values: upgrade the managers, or use the client of 0.6 until then");
+    }
   }
 
   private static Optional<Map<String, ClientDirectory>> directories(

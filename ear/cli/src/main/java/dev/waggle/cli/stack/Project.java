@@ -3,6 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Target;
+import dev.waggle.cli.local.Git;
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
@@ -14,6 +15,8 @@ import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.validation.SpecValidator;
+import dev.waggle.model.values.Checkout;
+import dev.waggle.model.values.FileRole;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -50,7 +54,13 @@ final class Project implements Sources {
   private final Map<String, Payload> files = new TreeMap<>();
   private final Map<String, String> variables = new TreeMap<>();
   private Predicate<String> toBuild;
+  private final Set<String> valueFiles = new TreeSet<>();
+
+  /** The options, without the choices that come from the stack. */
+  private StackSource chosen;
+
   private Optional<KeptValues> kept = Optional.empty();
+  final CheckoutRecords records;
 
   Project(ComposeOptions options, Caller caller, InputStream in) {
     this.caller = caller;
@@ -78,6 +88,8 @@ final class Project implements Sources {
             Optional.of(directory.toString()),
             Map.of(),
             Map.of());
+    chosen = request;
+    records = new CheckoutRecords(caller, directory);
   }
 
   private Path resolve(String word) {
@@ -115,14 +127,13 @@ final class Project implements Sources {
   void append(List<String> found, String name, String text) {
     piped.put(name, Payload.owning(text.getBytes(StandardCharsets.UTF_8)));
     request = request.withCompose(Stream.concat(found.stream(), Stream.of(name)).toList());
+    chosen = chosen.withCompose(Stream.concat(chosen.compose().stream(), Stream.of(name)).toList());
   }
 
   /** Leaves to the swarm what this checkout lacks, and takes the choices that it does not make. */
-  KeptValues keep(KeptNames names, Dialect dialect) {
+  void keep(KeptNames names, Dialect dialect) {
     request =
-        request
-            .withDirectory(names.directory().or(request::directory))
-            .withEnvFiles(request.envFiles().isEmpty() ? names.envFiles() : request.envFiles());
+        request.withEnvFiles(request.envFiles().isEmpty() ? names.envFiles() : request.envFiles());
     Set<String> defined = ComposeLoader.fileVariables(dialect, request, this).keySet();
     Predicate<String> isSet = name -> defined.contains(name) || caller.setting(name).isPresent();
     if (request.compose().isEmpty() && !isSet.test("COMPOSE_FILE")) {
@@ -133,25 +144,46 @@ final class Project implements Sources {
         && !caller.environment().containsKey("COMPOSE_PROFILES")) {
       request = request.withProfiles(names.profiles());
     }
-    // A variable of this shell wins at the leader, too. But a kept file may be its only user.
+
     Predicate<Input> isLacking =
         input ->
             input.kind() == Input.Kind.FILE
                 ? !piped.containsKey(input.name()) && readDisk(input.name(), 0) == Absent.MISSING
-                : !defined.contains(input.name()) && !input.name().startsWith("COMPOSE_");
+                : !defined.contains(input.name())
+                    && !caller.environment().containsKey(input.name())
+                    && !input.name().startsWith("COMPOSE_");
     KeptValues values = new KeptValues(names, names.inputs().stream().filter(isLacking).toList());
-    values.refuseBlanks(caller.environment());
     kept = Optional.of(values);
-    return values;
+    // New relative binds belong beside the others, not into a bare checkout's path.
+    if (isJob() || values.inputs().stream().anyMatch(input -> input.kind() == Input.Kind.FILE)) {
+      request = request.withDirectory(names.directory().or(request::directory));
+    }
   }
 
+  private boolean isJob() {
+    return caller.setting("CI").isPresent();
+  }
+
+  /** What this checkout lacks; empty if that is nothing. */
   Optional<KeptValues> kept() {
-    return kept;
+    return kept.filter(values -> !values.inputs().isEmpty());
+  }
+
+  /** Describes the checkout of the last load. Empty for a leader of 0.6, which stores no values. */
+  Optional<Checkout> checkout() {
+    return kept.map(values ->
+        new Checkout(
+            isJob() ? Optional.empty() : records.read(values.names().id()),
+            List.copyOf(
+                new Git(caller, directory)
+                    .committed(valueFiles.stream().filter(files::containsKey).toList())),
+            isJob(),
+            ""));
   }
 
   @Override
   public boolean needsAllInputs() {
-    return kept.isPresent();
+    return kept().isPresent();
   }
 
   Path directory() {
@@ -164,12 +196,15 @@ final class Project implements Sources {
 
   void choose(List<String> profiles) {
     request = request.withProfiles(profiles);
+    chosen = chosen.withProfiles(profiles);
   }
 
   /** Also enables the profiles of the service, if it needs them. */
   void enable(String service, String stack, Dialect dialect) {
-    request =
-        request.withProfiles(ComposeLoader.profilesFor(service, stack, dialect, request, this));
+    List<String> profiles = ComposeLoader.profilesFor(service, stack, dialect, request, this);
+    if (!profiles.equals(request.profiles())) {
+      choose(profiles);
+    }
   }
 
   @Override
@@ -190,7 +225,7 @@ final class Project implements Sources {
   }
 
   private LoadedStack excuse(LoadedStack loaded) {
-    return kept.map(values -> values.excuse(loaded)).orElse(loaded);
+    return kept().map(values -> values.excuse(loaded)).orElse(loaded);
   }
 
   ComposeLoader.Rendered render(Optional<String> name, Dialect dialect) {
@@ -204,10 +239,15 @@ final class Project implements Sources {
       if (input.kind() == Input.Kind.VARIABLE) {
         variable(input.name());
       } else if (ProjectPaths.isInside(input.name()) && !isOutside(input.name())) {
-        read(input.name(), SpecValidator.CONFIG_LIMIT);
+        readValue(input.name(), SpecValidator.CONFIG_LIMIT, FileRole.SECRET);
       }
     }
-    return request.withFiles(files).withVariables(variables);
+    kept.ifPresent(values -> values.names().watched().forEach(this::variable));
+    // The leader knows the stack's choice. Sending it back would undo a changed line of .env.
+    return (kept.isPresent() ? chosen : request)
+        .withDirectory(request.directory())
+        .withFiles(files)
+        .withVariables(variables);
   }
 
   /** Returns the loaded files outside the project's directory, following symlinks. */
@@ -263,6 +303,12 @@ final class Project implements Sources {
     return entry instanceof Content content && content.bytes().size() > maxBytes
         ? Absent.TOO_LARGE
         : entry;
+  }
+
+  @Override
+  public Entry readValue(String path, int maxBytes, FileRole role) {
+    valueFiles.add(path);
+    return read(path, maxBytes);
   }
 
   private Entry readDisk(String path, int bytes) {

@@ -59,9 +59,7 @@ final class RunSource {
     Project project = choice.project(call);
     Dialect dialect = api.dialect(stack);
     project.choose(profiles);
-    if (keep) {
-      PlanOptions.keep(project, stack, dialect, call, api);
-    }
+    PlanOptions.keep(project, api.defaults(stack), dialect, keep);
     project.enable(StackName.shortName(stack, service), stack, dialect);
     LoadedStack loaded = project.load(Optional.of(stack), dialect);
     Optional<ServiceSpec> written = loaded.service(service);

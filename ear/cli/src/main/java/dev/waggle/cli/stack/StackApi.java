@@ -16,7 +16,6 @@ import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.FileRunRequest;
-import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.StackDefaults;
@@ -138,16 +137,6 @@ final class StackApi {
     return EngineJson.api().listFromJson(revisions, RevisionSummary.class).stream().findFirst();
   }
 
-  KeptNames kept(String stack) {
-    HttpAnswer answer = read("GET", stack, "kept", "");
-    if (isMissing(answer)) {
-      throw new Failure(
-          "there is no stack %s to keep anything from: name the stack, or deploy it once without --keep"
-              .formatted(stack));
-    }
-    return EngineJson.api().fromJson(body(answer), KeptNames.class);
-  }
-
   /** Fails for what no build can mend. A plan is refused anyway while its images are not stored. */
   void requireValidFiles(String stack, DeployRequest request) {
     HttpAnswer answer = read("POST", stack, "plan", EngineJson.api().toJson(request));
@@ -163,11 +152,7 @@ final class StackApi {
         : List.of();
   }
 
-  int rules(String stack) {
-    return defaults(stack).rules();
-  }
-
-  private StackDefaults defaults(String stack) {
+  StackDefaults defaults(String stack) {
     return EngineJson.api().fromJson(get(stack, "defaults"), StackDefaults.class);
   }
 

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Input;
+import dev.waggle.model.values.Assignment;
+import dev.waggle.model.values.ValueRecord;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,19 +30,19 @@ class KeepOptionTest {
     session = new Session(home);
     session.file("big.yaml", FILE);
     session.answer(
-        "kept",
+        "defaults",
         Session.json(
             200,
             """
-            {'Revision':1,'Compose':['big.yaml'],'Profiles':['backup'],'Directory':'/home/anna/shop','Inputs':[
+            {'Dialect':'compose','Rules':1,'Kept':{'Revision':1,'Id':'v1','Compose':['big.yaml'],'Profiles':['backup'],'Directory':'/home/anna/shop','Inputs':[
              {'Kind':'file','Name':'.env'},{'Kind':'file','Name':'web.env'},
              {'Kind':'variable','Name':'PORT'},{'Kind':'variable','Name':'PW'},
-             {'Kind':'variable','Name':'WHO'},{'Kind':'variable','Name':'COMPOSE_FILE'}]}
+             {'Kind':'variable','Name':'WHO'},{'Kind':'variable','Name':'COMPOSE_FILE'}]}}
             """));
   }
 
   private DeployRequest deploy(String options) {
-    assertThat(session.type("deploy --keep " + options + "shop")).as(session.err).isZero();
+    assertThat(session.type("deploy " + options + "shop")).as(session.err).isZero();
     return session.deploys().getFirst();
   }
 
@@ -48,10 +52,9 @@ class KeepOptionTest {
 
     assertThat(sent.files()).containsOnlyKeys("big.yaml");
     assertThat(sent.variables()).isEmpty();
-    assertThat(sent.compose()).containsExactly("big.yaml");
-    assertThat(sent.profiles()).containsExactly("backup");
+    assertThat(sent.compose()).isEmpty();
+    assertThat(sent.profiles()).isEmpty();
     assertThat(sent.directory()).contains("/home/anna/shop");
-    assertThat(session.err).contains("Keeping from revision 1: .env, web.env, PORT, PW, WHO");
   }
 
   @Test
@@ -61,22 +64,23 @@ class KeepOptionTest {
 
     DeployRequest sent = deploy("");
 
-    assertThat(sent.keep()).extracting(Input::name).containsExactly("web.env", "PW", "WHO");
+    assertThat(sent.keep()).extracting(Input::name).containsExactly("web.env", "PW");
     assertThat(sent.variables()).containsEntry("WHO", "me");
     assertThat(sent.profiles()).isEmpty();
   }
 
   @Test
   void only_works_although_a_placeholder_is_no_port() {
-    assertThat(deploy("--only backup ").compose()).containsExactly("big.yaml", "<only>");
+    assertThat(deploy("--only backup ").compose()).containsExactly("<only>");
   }
 
   @Test
-  void a_variable_that_was_never_deployed_is_refused_by_name() throws IOException {
-    session.file("big.yaml", FILE.replace("WHO", "NEW"));
+  void a_required_variable_that_the_stack_lacks_too_is_refused_by_name() throws IOException {
+    session.file("big.yaml", FILE.replace("WHO", "NEW:?"));
 
-    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
-    assertThat(session.err).contains("the variable NEW is not set here, and was never deployed");
+    assertThat(session.type("deploy shop")).isEqualTo(1);
+    assertThat(session.err)
+        .contains("the variable NEW is not set here, and the stack has no value");
     assertThat(session.sent("plan")).isEmpty();
   }
 
@@ -85,7 +89,7 @@ class KeepOptionTest {
     session.file(
         "big.yaml", FILE.replace("image: nginx", "build: {context: ., args: ['A=${WHO}']}"));
 
-    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
+    assertThat(session.type("deploy shop")).isEqualTo(1);
     assertThat(session.err).contains("the build of shop_web needs WHO");
   }
 
@@ -93,25 +97,39 @@ class KeepOptionTest {
   void a_build_does_not_lose_a_switch_that_a_kept_variable_sets() throws IOException {
     session.file("big.yaml", FILE.replace("image: nginx", "build: {context: ., pull: '${WHO}'}"));
 
-    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
+    assertThat(session.type("deploy shop")).isEqualTo(1);
     assertThat(session.err)
         .contains("services.web.build.pull", "set that in this command's environment");
   }
 
   @Test
-  void an_argument_that_only_an_env_file_could_fill_is_refused() throws IOException {
-    session.file("big.yaml", FILE.replace("image: nginx", "build: {context: ., args: [URL]}"));
+  void an_argument_that_only_the_stack_could_fill_is_refused() throws IOException {
+    session.file("big.yaml", FILE.replace("image: nginx", "build: {context: ., args: [PORT]}"));
 
-    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
-    assertThat(session.err).contains("the build of shop_web needs URL");
+    assertThat(session.type("deploy shop")).isEqualTo(1);
+    assertThat(session.err).contains("the build of shop_web needs PORT");
   }
 
   @Test
-  void an_empty_variable_does_not_replace_a_kept_one() {
-    session.environment.put("PW", "");
+  void the_record_of_one_deploy_goes_with_the_next_but_not_in_a_job() {
+    session.answer(
+        "deploy", Session.json(200, "{'Revision':2,'Record':{'Id':'v1','Serial':7,'Digests':{}}}"));
+    assertThat(deploy("").checkout().orElseThrow().record()).isEmpty();
+
+    assertThat(deploy("").checkout().orElseThrow().record())
+        .contains(new ValueRecord("v1", 7, Map.of()));
+    assertThat(session.project.toFile().list()).containsOnly("compose.yaml", "big.yaml");
+    session.environment.put("CI", "true");
+    assertThat(deploy("").checkout().orElseThrow().record()).isEmpty();
+  }
+
+  @Test
+  void the_option_is_refused_by_a_leader_that_cannot_keep() {
+    assertThat(deploy("--keep --empty PW ").set()).contains(List.of(Assignment.set("PW", "")));
+    session.answer("defaults", Session.json(200, "{'Dialect':'compose','Rules':1}"));
 
     assertThat(session.type("deploy --keep shop")).isEqualTo(1);
-    assertThat(session.err).contains("would replace the kept one of PW");
+    assertThat(session.err).contains("upgrade the managers");
   }
 
   @Test
@@ -119,7 +137,7 @@ class KeepOptionTest {
     session.file("big.yaml", FILE.replace("web.env", "[{path: large.env, required: false}]"));
     session.file("large.env", "#".repeat(2 << 20));
 
-    assertThat(session.type("deploy --keep shop")).isEqualTo(1);
+    assertThat(session.type("deploy shop")).isEqualTo(1);
     assertThat(session.err).contains("the file large.env cannot be sent");
   }
 

@@ -13,10 +13,10 @@ import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.RevisionSummary.Origin;
 import dev.waggle.model.stack.StackMemory;
-import dev.waggle.model.stack.StackSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,9 +105,7 @@ public final class StateUpgrade implements Decider {
     if (revision.summary().origin() == Origin.FOUND) {
       return droppedBefore;
     }
-    boolean isPartial =
-        revision.source().stream()
-            .anyMatch(kept -> kept.source().compose().contains(StackSource.ONLY_FILE));
+    boolean isPartial = revision.source().stream().anyMatch(KeptSource::isPartial);
     return isPartial
         ? droppedBefore.stream().filter(revision.leftOver()::contains).toList()
         : revision.leftOver();

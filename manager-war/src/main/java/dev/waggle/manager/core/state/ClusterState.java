@@ -17,6 +17,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StackValues;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -153,6 +154,11 @@ public final class ClusterState {
 
   public Table<String, StackRevision> stackRevisions() {
     return tables.of(ObjectKind.STACK_REVISION);
+  }
+
+  /** By the stack's name. */
+  public Table<String, StackValues> stackValues() {
+    return tables.of(ObjectKind.STACK_VALUES);
   }
 
   /** Returns the stack's revisions, newest first. */

@@ -20,6 +20,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StackValues;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -49,7 +50,8 @@ public enum ObjectKind {
   CONSOLE_SESSION(
       ConsoleSession.class, ConsoleSession::id, ConsoleSessionId::new, ConsoleSession::withVersion),
   STACK_REVISION(
-      StackRevision.class, StoredObject::key, Function.identity(), StackRevision::withVersion);
+      StackRevision.class, StoredObject::key, Function.identity(), StackRevision::withVersion),
+  STACK_VALUES(StackValues.class, StoredObject::key, Function.identity(), StackValues::withVersion);
 
   private static final Map<Class<?>, ObjectKind> BY_TYPE =
       Stream.of(values()).collect(toUnmodifiableMap(kind -> kind.table.type(), kind -> kind));

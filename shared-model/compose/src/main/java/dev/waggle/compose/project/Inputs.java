@@ -2,7 +2,7 @@ package dev.waggle.compose.project;
 
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.spec.Payload;
-import dev.waggle.model.stack.Input;
+import dev.waggle.model.values.FileRole;
 import java.util.Optional;
 
 /** Supplies files and variables. A missing required input is reported at the given node. */
@@ -16,20 +16,12 @@ public interface Inputs {
     PROBE
   }
 
-  Optional<Payload> file(Node at, String path, int maxBytes, Need need);
+  Optional<Payload> file(Node at, String path, int maxBytes, Need need, FileRole role);
 
   Optional<String> variable(String name);
 
-  /** Returns an input recovered from a stored secret. Use it only as the data of a secret. */
-  Optional<Payload> secret(Input.Kind kind, String name);
-
   /** Reads a bind mount's source file, unless it links out of the project. Reports no error. */
   Optional<Payload> bindSource(Node at, String path, int maxBytes);
-
-  /** Whether a variable without a value or a default is an error, not an empty text. */
-  default boolean needsAllInputs() {
-    return false;
-  }
 
   void missingVariable(Node at, String name, String advice);
 }

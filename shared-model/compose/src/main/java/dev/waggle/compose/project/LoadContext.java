@@ -9,6 +9,9 @@ import dev.waggle.compose.tree.YamlReader;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.ProjectPaths;
+import dev.waggle.model.values.DecodedText;
+import dev.waggle.model.values.FileRole;
+import dev.waggle.model.values.ValueUse;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +54,8 @@ final class LoadContext {
 
   /** The documents of a Compose file; empty after an error. */
   List<Node> yaml(Node at, String path) {
-    Optional<Payload> bytes = inputs.file(at, path, MAX_FILE_BYTES, Need.REQUIRED);
+    usage.file(path, ValueUse.OTHER);
+    Optional<Payload> bytes = inputs.file(at, path, MAX_FILE_BYTES, Need.REQUIRED, FileRole.PLAIN);
     if (bytes.isEmpty()) {
       usage.incomplete = true;
       return List.of();
@@ -69,9 +73,9 @@ final class LoadContext {
     return documents;
   }
 
-  Optional<EnvFile> envFile(Node at, String path, Need need, boolean raw) {
+  Optional<EnvFile> envFile(Node at, String path, Need need, FileRole role, boolean raw) {
     return inputs
-        .file(at, path, MAX_FILE_BYTES, need)
+        .file(at, path, MAX_FILE_BYTES, need, role)
         .flatMap(bytes -> text(path, bytes, need))
         .map(text ->
             usage
@@ -115,10 +119,8 @@ final class LoadContext {
     }
     template.required.forEach((name, message) -> inputs.missingVariable(at, name, message));
     for (String name : template.unset) {
-      if (inputs.needsAllInputs() && !name.isEmpty()) {
-        inputs.missingVariable(at, name, "");
-        // Warn once per line, because YAML aliases can repeat a line under many keys.
-      } else if (reported.size() <= Notes.MAX_PER_LEVEL
+      // Warn once per line, because YAML aliases can repeat a line under many keys.
+      if (reported.size() <= Notes.MAX_PER_LEVEL
           && reported.add(name + ":" + at.line() + at.file())) {
         notes.warning(
             at,

@@ -14,6 +14,8 @@ import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackName;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.values.FileRole;
+import dev.waggle.model.values.ValueUse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -127,6 +129,10 @@ public final class ProjectLoader implements Project.Reader {
     return enabling.getOrDefault(service, request.profiles());
   }
 
+  public Map<Input, Set<ValueUse>> uses() {
+    return context.usage.uses();
+  }
+
   /** Returns the inputs that a stack revision stores. */
   public KeptSource keptSource(
       Map<String, Payload> contents, Map<String, String> values, List<PayloadOrigin> supplies) {
@@ -136,16 +142,15 @@ public final class ProjectLoader implements Project.Reader {
 
   @Override
   public Optional<Payload> file(Node path, int maxBytes, boolean secret) {
-    Optional<Payload> sent = context.inputs.secret(Input.Kind.FILE, path.text());
-    return secret && sent.isPresent()
-        ? sent
-        : context.inputs.file(path, path.text(), maxBytes, Need.REQUIRED);
+    context.usage.file(path.text(), secret ? ValueUse.SECRET : ValueUse.FREE);
+    return context.inputs.file(
+        path, path.text(), maxBytes, Need.REQUIRED, secret ? FileRole.SECRET : FileRole.PLAIN);
   }
 
   @Override
   public Optional<String> variable(Node name, boolean secret) {
     Variables scope = assembly.variablesOf(name);
-    Optional<String> value = secret ? scope.secret(name.text()) : scope.get(name.text());
+    Optional<String> value = scope.get(name.text(), secret ? ValueUse.SECRET : ValueUse.FREE);
     if (value.isPresent()) {
 
       context
@@ -164,11 +169,13 @@ public final class ProjectLoader implements Project.Reader {
 
   @Override
   public Optional<Payload> bindSource(Node bind, String path, int maxBytes) {
+    context.usage.file(path, ValueUse.FREE);
     return context.inputs.bindSource(bind, path, maxBytes);
   }
 
   @Override
   public Optional<String> fileVariable(Node owner, String name) {
+    context.usage.buildVariables.add(name);
     return assembly.variablesOf(owner).fromFiles(name);
   }
 
@@ -179,21 +186,31 @@ public final class ProjectLoader implements Project.Reader {
   private void readDotEnv(String directory) {
     if (request.envFiles().isEmpty()
         && !context.isDocker()
-        && !variables.get("COMPOSE_DISABLE_ENV_FILE").orElse("").matches("(?i)1|true")) {
+        && !variables
+            .get("COMPOSE_DISABLE_ENV_FILE", ValueUse.CHOICE)
+            .orElse("")
+            .matches("(?i)1|true")) {
       variables.read(NO_POSITION, ProjectPaths.resolve(directory, ".env"), Need.OPTIONAL);
     }
   }
 
+  /** The file of {@code --only} is no choice: it follows those that are found. */
   private List<String> findFiles() {
+    return request.compose().equals(List.of(StackSource.ONLY_FILE))
+        ? Stream.concat(findFiles(List.of()).stream(), request.compose().stream()).toList()
+        : findFiles(request.compose());
+  }
+
+  private List<String> findFiles(List<String> chosen) {
     List<String> explicit =
-        request.compose().isEmpty()
+        chosen.isEmpty()
             ? splitVariable(
                 "COMPOSE_FILE",
                 variables
-                    .get("COMPOSE_PATH_SEPARATOR")
+                    .get("COMPOSE_PATH_SEPARATOR", ValueUse.CHOICE)
                     .filter(text -> text.length() == 1)
                     .orElse(":"))
-            : request.compose();
+            : chosen;
     if (!explicit.isEmpty()) {
       return explicit;
     }
@@ -207,7 +224,7 @@ public final class ProjectLoader implements Project.Reader {
         .filter(name ->
             context
                 .inputs
-                .file(NO_POSITION, name, LoadContext.MAX_FILE_BYTES, Need.OPTIONAL)
+                .file(NO_POSITION, name, LoadContext.MAX_FILE_BYTES, Need.OPTIONAL, FileRole.PLAIN)
                 .isPresent())
         .findFirst();
   }
@@ -215,7 +232,7 @@ public final class ProjectLoader implements Project.Reader {
   private List<String> splitVariable(String variable, String separator) {
     List<String> words = new ArrayList<>();
     Pattern.compile(separator, Pattern.LITERAL)
-        .splitAsStream(variables.get(variable).orElse(""))
+        .splitAsStream(variables.get(variable, ValueUse.CHOICE).orElse(""))
         .filter(word -> !word.isBlank())
         .forEach(word -> {
           context.budget.spend(NO_POSITION, 1, 0);
@@ -230,9 +247,10 @@ public final class ProjectLoader implements Project.Reader {
     for (Node document : documents) {
       document
           .get("name")
-          .ifPresent(name -> names.add(context.template(name, variables::get).text()));
+          .ifPresent(name ->
+              names.add(context.template(name, key -> variables.get(key, ValueUse.OTHER)).text()));
     }
-    variables.get(Variables.PROJECT_NAME).ifPresent(names::add);
+    variables.get(Variables.PROJECT_NAME, ValueUse.OTHER).ifPresent(names::add);
     return names.stream()
         .map(name -> name.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", ""))
         .reduce("", (fallback, name) -> name.isEmpty() ? fallback : name);

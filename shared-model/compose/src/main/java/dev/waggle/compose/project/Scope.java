@@ -3,6 +3,7 @@ package dev.waggle.compose.project;
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.stack.ProjectPaths;
+import dev.waggle.model.values.ValueUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,7 +17,7 @@ record Scope(LoadContext context, String directory, Variables variables) {
   Node prepare(Node document) {
     for (Node entry : Forms.mapping(document).entries()) {
       boolean extension = entry.name().startsWith("x-");
-      variables.interpolate(entry, !extension);
+      variables.interpolate(entry);
       if (extension || entry.name().matches("name|version")) {
         document.remove(entry.name());
       } else if (SECTIONS.contains(entry.name())) {
@@ -36,7 +37,9 @@ record Scope(LoadContext context, String directory, Variables variables) {
     }
     for (Node secret : Forms.entries(document, "secrets")) {
       secret.get("file").ifPresent(this::rebase);
-      secret.get("environment").ifPresent(name -> context.usage.secretVariables.add(name.text()));
+      secret
+          .get("environment")
+          .ifPresent(name -> context.usage.variable(name.text(), ValueUse.SECRET));
     }
     Forms.entries(document, "configs")
         .forEach(config -> config.get("file").ifPresent(this::rebase));
@@ -88,7 +91,7 @@ record Scope(LoadContext context, String directory, Variables variables) {
     if (!path.startsWith("~")) {
       return path;
     }
-    Optional<String> home = variables.get("HOME");
+    Optional<String> home = variables.get("HOME", ValueUse.OTHER);
     if (home.isEmpty()) {
       context.inputs.missingVariable(at, "HOME", "set it, or write the path without ~");
     }

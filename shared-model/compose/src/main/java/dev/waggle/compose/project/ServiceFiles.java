@@ -2,6 +2,8 @@ package dev.waggle.compose.project;
 
 import dev.waggle.compose.project.Inputs.Need;
 import dev.waggle.compose.tree.Node;
+import dev.waggle.model.values.FileRole;
+import dev.waggle.model.values.ValueUse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,11 @@ record ServiceFiles(LoadContext context, Variables variables) {
       Node own = pairs(service, "environment");
       own.entries().forEach(entry -> own.put(entry.name(), resolve(entry)));
       Node all =
-          read(service, "env_file", own, name -> variables.get(name).or(() -> valueOf(own, name)));
+          read(
+              service,
+              "env_file",
+              own,
+              name -> variables.get(name, ValueUse.FREE).or(() -> valueOf(own, name)));
       all.entries().forEach(entry -> all.put(entry.name(), resolve(entry)));
       own.entries().forEach(entry -> all.put(entry.name(), entry));
       service.put("environment", all);
@@ -52,7 +58,7 @@ record ServiceFiles(LoadContext context, Variables variables) {
     if (!entry.isNull() && !(context.isDocker() && entry.text().isEmpty())) {
       return entry;
     }
-    Optional<String> value = variables.get(entry.name());
+    Optional<String> value = variables.get(entry.name(), ValueUse.FREE);
     context.budget.spend(entry, 0, value.orElse("").length());
     if (!entry.isNull() && !value.orElse("").isEmpty()) {
       context.warnDialectsDiffer(
@@ -92,13 +98,18 @@ record ServiceFiles(LoadContext context, Variables variables) {
     if (!format.matches("|raw")) {
       context.notes.error(item, "has an unknown format; write raw, or leave the key out");
     }
-    Optional<EnvFile> parsed = context.envFile(file, path, need, !format.isEmpty());
+    FileRole role =
+        !format.isEmpty() || (context.isDocker() && isEnvFile)
+            ? FileRole.RAW_LINES
+            : FileRole.LINES;
+    context.usage.file(path, isEnvFile ? ValueUse.FREE : ValueUse.OTHER);
+    Optional<EnvFile> parsed = context.envFile(file, path, need, role, !format.isEmpty());
     if (parsed.isEmpty()) {
       return List.of();
     }
     context.usage.serviceFiles.add(path);
     if (context.isDocker() && isEnvFile) {
-      EnvFile raw = context.envFile(file, path, need, true).orElseThrow();
+      EnvFile raw = context.envFile(file, path, need, role, true).orElseThrow();
       // What Docker refuses, such as "export A=b", is read as Compose reads it.
       if (raw.firstError().isEmpty()) {
         warnIfDifferent(raw, parsed.get());

@@ -5,9 +5,12 @@ import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.values.ValueUse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Records how each file and variable was used, which decides what a stack revision stores. */
@@ -31,11 +35,8 @@ final class Usage {
   /** The services' {@code env_file} and {@code label_file} files, which are stored in full. */
   final Set<String> serviceFiles = new HashSet<>();
 
-  /** Variables whose values may end up in a spec. */
-  final Set<String> specVariables = new HashSet<>();
-
-  /** Variables from which a secret takes its data. */
-  final Set<String> secretVariables = new HashSet<>();
+  private final Map<ValueUse, Set<String>> variableUses = new EnumMap<>(ValueUse.class);
+  private final Map<String, Set<ValueUse>> fileUses = new HashMap<>();
 
   /** The values that each variable gave to secrets or configs. Included projects can differ. */
   final Map<String, Set<String>> suppliedValues = new HashMap<>();
@@ -43,17 +44,49 @@ final class Usage {
   /** For each variable of an env file, the variables that its value refers to. */
   final Map<String, Set<String>> references = new HashMap<>();
 
-  /** Variables in {@code x-} extensions. Those are dropped, but can still require a variable. */
-  final Set<String> extensionVariables = new HashSet<>();
+  /** What builds take by name, such as their secrets. No revision stores it. */
+  final Set<String> buildVariables = new HashSet<>();
 
   /** Whether a Compose file could not be read. */
   boolean incomplete;
 
+  void variable(String name, ValueUse use) {
+    variableUses.computeIfAbsent(use, _ -> new HashSet<>()).add(name);
+  }
+
+  void file(String path, ValueUse use) {
+    fileUses.computeIfAbsent(path, _ -> EnumSet.noneOf(ValueUse.class)).add(use);
+  }
+
+  /** A variable also has the uses of those that refer to it. */
+  Map<Input, Set<ValueUse>> uses() {
+    Map<Input, Set<ValueUse>> uses = new HashMap<>();
+    fileUses.forEach((path, all) -> uses.put(new Input(Input.Kind.FILE, path), all));
+    BiConsumer<ValueUse, Set<String>> add =
+        (use, names) ->
+            withReferences(names)
+                .forEach(name ->
+                    uses.computeIfAbsent(
+                            new Input(Input.Kind.VARIABLE, name),
+                            _ -> EnumSet.noneOf(ValueUse.class))
+                        .add(use));
+    variableUses.forEach(add);
+    add.accept(ValueUse.BUILD, buildVariables);
+    return uses;
+  }
+
+  private Set<String> variablesWith(Set<ValueUse> uses) {
+    return withReferences(
+        uses.stream()
+            .flatMap(use -> variableUses.getOrDefault(use, Set.of()).stream())
+            .collect(Collectors.toSet()));
+  }
+
   KeptSource keptSource(StackSource source, List<PayloadOrigin> supplies) {
-    Set<String> secretOnly = withReferences(secretVariables);
-    secretOnly.removeAll(withReferences(specVariables));
-    Set<String> used = withReferences(extensionVariables);
-    used.addAll(withReferences(specVariables));
+    Set<String> secretOnly = variablesWith(EnumSet.of(ValueUse.SECRET));
+    secretOnly.removeAll(
+        variablesWith(EnumSet.complementOf(EnumSet.of(ValueUse.SECRET, ValueUse.EXTENSION))));
+    Set<String> used = variablesWith(EnumSet.allOf(ValueUse.class));
     used.removeAll(secretOnly);
     Map<String, String> variables = new TreeMap<>(source.variables());
     variables.keySet().retainAll(used);
@@ -88,8 +121,8 @@ final class Usage {
   }
 
   /**
-   * Whether a later load may recover the input from its secret or config. A recovered variable
-   * overrides all env files, so only secrets may use it, and all with the same value.
+   * Whether the input can be told from its secret or config. Only secrets may use a variable, and
+   * all with the same value.
    */
   private boolean isRestorable(Input input, Set<String> secretOnly) {
     return input.kind() == Input.Kind.FILE

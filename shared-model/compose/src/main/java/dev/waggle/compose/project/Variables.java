@@ -2,8 +2,8 @@ package dev.waggle.compose.project;
 
 import dev.waggle.compose.project.Inputs.Need;
 import dev.waggle.compose.tree.Node;
-import dev.waggle.model.stack.Input;
-import java.nio.charset.StandardCharsets;
+import dev.waggle.model.values.FileRole;
+import dev.waggle.model.values.ValueUse;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -50,37 +50,10 @@ final class Variables {
     stack = Optional.of(name);
   }
 
-  /** Returns a variable's value, and records that it may end up in a spec. */
-  Optional<String> get(String name) {
-    context.usage.specVariables.add(name);
-    return getNonSecret(name);
-  }
-
-  /** Returns a value for a secret. Only this method returns values restored from secrets. */
-  Optional<String> secret(String name) {
-
-    return peek(name)
-        .or(() ->
-            context
-                .inputs
-                .secret(Input.Kind.VARIABLE, name)
-                .map(bytes -> new String(bytes.bytes(), StandardCharsets.UTF_8)));
-  }
-
-  /** Looks up a variable of an {@code x-} extension, where it only matters whether it is set. */
-  private Optional<String> getForExtension(String name) {
-    context.usage.extensionVariables.add(name);
-    return peek(name).or(() -> context.inputs.secret(Input.Kind.VARIABLE, name).map(_ -> "set"));
-  }
-
-  /** Reports a variable that is stored only in a secret: it must not silently get a default. */
-  private Optional<String> getNonSecret(String name) {
-    Optional<String> value = peek(name);
-    if (value.isEmpty() && context.inputs.secret(Input.Kind.VARIABLE, name).isPresent()) {
-      context.inputs.missingVariable(
-          LoadContext.NO_POSITION, name, "it is kept only for secrets, so enter it again");
-    }
-    return value;
+  /** Returns a variable's value, and records its use. */
+  Optional<String> get(String name, ValueUse use) {
+    context.usage.variable(name, use);
+    return peek(name);
   }
 
   /** Looks up a variable without recording its use. */
@@ -111,7 +84,9 @@ final class Variables {
 
   /** Loads an env file. With {@code PROBE}, reports no errors and does not record its use. */
   void read(Node at, String path, Need need) {
-    Optional<EnvFile> file = context.envFile(at, path, need, false);
+    Optional<EnvFile> file =
+        context.envFile(
+            at, path, need, need == Need.PROBE ? FileRole.PLAIN : FileRole.VARIABLES, false);
     if (file.isEmpty()) {
       return;
     }
@@ -128,21 +103,32 @@ final class Variables {
     }
   }
 
-  /**
-   * Replaces the variables in all values. Keys stay.
-   *
-   * @param forSpec whether the values may reach a spec
-   */
-  void interpolate(Node node, boolean forSpec) {
-    node.children().forEach(child -> interpolate(child, forSpec));
+  /** Replaces the variables in all values of an entry of the root. Keys stay. */
+  void interpolate(Node section) {
+    if (section.name().equals("services") && section.isMap()) {
+      for (Node service : section.entries()) {
+        service.children().forEach(key -> interpolate(key, ValueUse.ofServiceKey(key.name())));
+        interpolateText(service, ValueUse.OTHER);
+      }
+    } else {
+      interpolate(section, section.name().startsWith("x-") ? ValueUse.EXTENSION : ValueUse.OTHER);
+    }
+  }
+
+  private void interpolate(Node node, ValueUse use) {
+    node.children().forEach(child -> interpolate(child, use));
+    interpolateText(node, use);
+  }
+
+  private void interpolateText(Node node, ValueUse use) {
     if (!node.text().contains("$")) {
       return;
     }
-    Function<String, Optional<String>> values = forSpec ? this::get : this::getForExtension;
+    Function<String, Optional<String>> values = name -> get(name, use);
     Template template = new Template(node, context.dialect, values, context.budget);
     if (context.isDocker()) {
       template = template.isMalformed() ? context.template(node, values) : template;
-      if (forSpec) {
+      if (use != ValueUse.EXTENSION) {
         warnIfDifferent(node, template);
       }
     }
@@ -166,6 +152,6 @@ final class Variables {
 
   private Optional<String> resolveReference(String name, String ref) {
     context.usage.references.computeIfAbsent(name, _ -> new HashSet<>()).add(ref);
-    return getNonSecret(ref);
+    return peek(ref);
   }
 }

@@ -15,6 +15,7 @@ public sealed interface StoredObject
         RetainedSpec,
         ConsoleSession,
         StackRevision,
+        StackValues,
         StoredImage {
   /** The object's key in its table: its id, or a composite key if it has none. */
   String key();

@@ -2,6 +2,8 @@ package dev.waggle.model.stack;
 
 import dev.waggle.model.meta.ApiNamed;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.model.values.Assignment;
+import dev.waggle.model.values.Checkout;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +12,7 @@ import java.util.Optional;
 /**
  * Body of {@code plan} and {@code deploy}. The first six components are a {@link StackSource}.
  *
- * @param keep files and variables to take from the newest revision, unless they are sent
+ * @param keep the files of configs to take from the deployed ones, unless they are sent
  * @param directories the sources of relative binds that are directories. Only for the rules 2
  * @param dialect by default that of the stack
  * @param check the checksum of the plan that the caller has seen
@@ -19,6 +21,7 @@ import java.util.Optional;
  * @param images the stored images that the client has built, by the service's name in the swarm. If
  *     it is absent, a service with {@code build} keeps the stored image that it runs
  * @param useData the consent to the plan's old or empty data
+ * @param set changes of the stack's values that win over the files and variables
  */
 @RecordBuilder
 public record DeployRequest(
@@ -39,7 +42,9 @@ public record DeployRequest(
     Optional<Integer> rules,
     Optional<Map<String, String>> registryAuth,
     Optional<Map<String, String>> images,
-    Optional<List<String>> useData)
+    Optional<List<String>> useData,
+    Optional<Checkout> checkout,
+    Optional<List<Assignment>> set)
     implements DeployRequestBuilder.With {
   /**
    * When a tag gets its newest digest. By default always, unless its {@code pull_policy} forbids
@@ -68,6 +73,8 @@ public record DeployRequest(
         Optional.empty(),
         Optional.empty(),
         "",
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

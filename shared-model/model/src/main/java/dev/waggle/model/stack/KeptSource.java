@@ -1,19 +1,21 @@
 package dev.waggle.model.stack;
 
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.spec.Payload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * What a revision keeps of its source, so that it can be edited and deployed again.
+ * The files that a revision was made from, and the variables that they used. The editor shows the
+ * Compose files, and a rollback compares the variables with the stack's values.
  *
  * @param source the files and variables that were used, without the bytes of secrets and configs
  * @param composeFiles the files that were read as YAML: the only ones that are ever returned
  * @param names the DNS names of the files' services, deployed or not, by the name of their network.
  *     Empty from older versions
- * @param setByKey the inputs whose values a stack's key has chosen. Present for each deploy of a
- *     key
+ * @param setByKey the inputs whose values a stack's key had chosen
  */
 public record KeptSource(
     StackSource source,
@@ -34,6 +36,23 @@ public record KeptSource(
     supplies = List.copyOf(supplies);
     names = names.map(Copies::ofLists);
     setByKey = setByKey.map(List::copyOf);
+  }
+
+  /** Whether it was deployed with {@code --only}. */
+  public boolean isPartial() {
+    return source.compose().contains(StackSource.ONLY_FILE);
+  }
+
+  /** The Compose files without that of {@code --only}. */
+  public List<String> chosenFiles() {
+    return source.compose().stream().filter(file -> !file.equals(StackSource.ONLY_FILE)).toList();
+  }
+
+  /** The content of the files that were read as YAML. */
+  public Map<String, Payload> composeTexts() {
+    Map<String, Payload> files = new TreeMap<>(source.files());
+    files.keySet().retainAll(composeFiles);
+    return files;
   }
 
   public KeptSource withNames(Optional<Map<String, List<String>>> others) {

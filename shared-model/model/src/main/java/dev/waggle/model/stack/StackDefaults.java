@@ -1,4 +1,10 @@
 package dev.waggle.model.stack;
 
-/** The dialect and rules version that a deploy of a given stack uses by default. */
-public record StackDefaults(Dialect dialect, int rules) {}
+import java.util.Optional;
+
+/**
+ * What a deploy of a given stack uses by default.
+ *
+ * @param kept empty from a leader of 0.6
+ */
+public record StackDefaults(Dialect dialect, int rules, Optional<KeptNames> kept) {}

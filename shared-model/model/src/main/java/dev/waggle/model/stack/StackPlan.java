@@ -1,6 +1,7 @@
 package dev.waggle.model.stack;
 
 import dev.waggle.model.meta.ApiNamed;
+import dev.waggle.model.values.ValuePlan;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,8 @@ public record StackPlan(
     List<Note> notes,
     List<DataLine> data,
     List<String> registries,
-    List<String> useData)
+    List<String> useData,
+    Optional<ValuePlan> values)
     implements StackPlanBuilder.With {
   /** What happens to an object or a field. */
   public enum Action implements ApiNamed {

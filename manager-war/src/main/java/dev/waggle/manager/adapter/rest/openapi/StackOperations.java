@@ -17,6 +17,8 @@ import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.values.ValueRow;
+import dev.waggle.model.values.ValuesRequest;
 import dev.waggle.protocol.Paths;
 
 /** The OpenAPI description of the routes for stacks. */
@@ -117,13 +119,39 @@ final class StackOperations {
     api.get(
             STACK + "defaults",
             "stackDefaults",
-            "Says which dialect and rules a deploy takes, also for a new or removed stack.")
+            "Says which dialect and rules a deploy takes and what it keeps, also for a new or removed stack.")
         .answers(StackDefaults.class);
     api.get(
             STACK + "kept",
             "keptStackInputs",
-            "Names the files and variables that a deploy can keep, and the choice of files and profiles. It has no values.")
+            "Names the files and variables that a deploy keeps, and the choice of files and profiles. It has no values.")
         .answers(KeptNames.class);
+    api.get(
+            STACK + "values",
+            "listStackValues",
+            "Names the stack's values, with who has changed each and when.")
+        .lists(ValueRow.class);
+    api.post(
+            STACK + "values/plan",
+            "planStackValues",
+            "Says what these changes of values would change.")
+        .takes(ValuesRequest.class)
+        .mayAnswer(400, REFUSED)
+        .answers(StacksResource.PlannedStack.class);
+    api.post(
+            STACK + "values",
+            "setStackValues",
+            "Changes values, and the services that use them. It builds nothing, and does not wait for the rollout.")
+        .takes(ValuesRequest.class)
+        .mayAnswer(400, REFUSED)
+        .mayAnswer(409, CHANGED)
+        .answers(StackDeployed.class);
+    api.delete(
+            STACK + "values",
+            "deleteStackValues",
+            "Deletes the values of a stack that has been removed.")
+        .mayAnswer(409, "The stack still has services.")
+        .answersNothing(204);
     api.get(STACK + "revisions", "listStackRevisions", "Lists the revisions, newest first.")
         .lists(RevisionSummary.class);
     api.get(

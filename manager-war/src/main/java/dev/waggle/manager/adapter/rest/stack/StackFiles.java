@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.rest.stack;
 
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
-import dev.waggle.compose.Sources;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.compose.export.ComposeExport;
 import dev.waggle.manager.adapter.rest.network.NetworkTranslator;
@@ -16,18 +15,20 @@ import dev.waggle.manager.core.commands.stack.FailedLookups;
 import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.ImagePins;
 import dev.waggle.manager.core.commands.stack.InterfaceNames;
-import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.LoopbackPorts;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.commands.stack.desired.SentLogins;
 import dev.waggle.manager.core.commands.stackkey.Evidence;
 import dev.waggle.manager.core.commands.stackkey.KeyFiles;
-import dev.waggle.manager.core.commands.stackkey.KeySource;
+import dev.waggle.manager.core.commands.stackkey.KeyValues;
 import dev.waggle.manager.core.commands.stackkey.OwnImages;
+import dev.waggle.manager.core.commands.stackvalues.MergedValues;
+import dev.waggle.manager.core.commands.stackvalues.ValueMerge;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.stack.AbsentNames;
+import dev.waggle.manager.core.deciders.stack.RevisionValues;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.Rehearsals;
@@ -45,6 +46,7 @@ import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.FileRunRequest;
+import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
@@ -62,33 +64,53 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Turns the Compose files that a client has sent into a stack's desired state. */
-public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded) {
+public record StackFiles(
+    Stack stack, DeployRequest request, LoadedStack loaded, MergedValues values) {
   private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Loads the files from the request and the newest revision. Reads nothing from disk. */
+  /** Loads the files from the request and the stack's values. Reads nothing from disk. */
   public static StackFiles load(Stack stack, DeployRequest request) {
+    return load(stack, request, false, true);
+  }
+
+  /**
+   * @param storesChoice whether the request's files and profiles are chosen for later deploys, too
+   */
+  static StackFiles load(Stack stack, DeployRequest sent, boolean isKey, boolean storesChoice) {
+    DeployRequest request = isKey ? forKey(stack, sent) : sent;
     if (stack.newest().filter(newest -> newest.memory().isEmpty()).isPresent()) {
       // A read may overtake a new leader's first transaction, and binds would lose their base.
       throw new RejectedException(
           Rejection.unavailable("the swarm's state is being upgraded: try again"));
     }
-    KeptInputs.Completed inputs = KeptInputs.complete(stack, request, ComposeLoader::fileVariables);
+    ValueMerge merge = new ValueMerge(stack, request, isKey);
+    if (storesChoice) {
+      merge.choose();
+    }
     Dialect dialect = request.dialect().orElseGet(stack::dialect);
     int rules = request.rules().orElseGet(() -> stack.rules(dialect));
-    return new StackFiles(
-        stack,
-        request.withDialect(Optional.of(dialect)).withRules(Optional.of(rules)),
+    LoadedStack loaded =
         ComposeLoader.load(
             stack.name(),
             dialect,
-            inputs.source(),
-            Sources.of(inputs.source(), inputs.secrets(), builtImages(stack, request)),
+            merge.source(),
+            new ValueSources(
+                merge::plainFile, merge::valueFile, merge::variable, builtImages(stack, request)),
             stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of(),
-            rules));
+            rules);
+    MergedValues values = merge.finish(loaded.uses(), loaded.supplies());
+    if (isKey) {
+      new KeyValues(stack, values.uses()).checkRequest(values);
+    }
+    return new StackFiles(
+        stack,
+        request.withDialect(Optional.of(dialect)).withRules(Optional.of(rules)),
+        loaded.withNotes(Stream.concat(values.notes().stream(), loaded.notes().stream()).toList()),
+        values);
   }
 
   /** A key chooses neither where relative paths lead on the nodes, nor whether data is kept. */
-  public static StackFiles loadForKey(Stack stack, DeployRequest request) {
+  private static DeployRequest forKey(Stack stack, DeployRequest request) {
     Dialect dialect = stack.dialect();
     int rules = stack.rules(dialect);
     if (request.dialect().orElse(dialect) != dialect || request.rules().orElse(rules) != rules) {
@@ -96,18 +118,11 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
           Rejection.forbidden(
               "a key cannot change --dialect or --rules. An administrator must deploy it once"));
     }
-    return load(stack, request.withDirectory(stack.directory()));
+    return request.withDirectory(stack.directory());
   }
 
-  KeySource source() {
-    KeySource.Load load =
-        new KeySource.Load(loaded.kept(), loaded.specs(), loaded.found(), loaded.supplies());
-    return new KeySource(stack, request, load, ComposeLoader::fileVariables);
-  }
-
-  void checkForKey(KeySource source) {
+  void checkForKey() {
     KeyFiles.check(stack, loaded.specs(), loaded.binds(), loaded.places());
-    source.requireOwnInputs();
   }
 
   /** Asks the registries for new images with only the request's logins, not the swarm's. */
@@ -245,14 +260,18 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
             Stream.<PayloadSpec>concat(specs.secrets().stream(), specs.configs().stream()).toList(),
             request.prune(),
             dialect,
-            Optional.of(new AbsentNames(stack, loaded.kept()).toStore()),
+            Optional.of(
+                new AbsentNames(stack, loaded.kept())
+                    .toStore()
+                    .withSetByKey(new KeyValues(stack, values.uses()).marks())),
             loaded.places(),
             notes,
             Optional.empty(),
             StackMemory.NONE.withRules(rules),
             DataScan.NONE,
             loaded.inactive(),
-            pins.checkedLogins(found));
+            pins.checkedLogins(found),
+            Optional.of(values.update()));
     DesiredStack withData =
         new StackData(
                 stack, loaded.binds(), bindSources(), request.directories().isPresent(), disks)
@@ -264,10 +283,17 @@ public record StackFiles(Stack stack, DeployRequest request, LoadedStack loaded)
   /** What the client has found. The console only sends the files themselves. */
   private Map<String, ClientDirectory> bindSources() {
     Map<String, ClientDirectory> found = new TreeMap<>(request.directories().orElse(Map.of()));
-    KeptInputs.complete(stack, request, ComposeLoader::fileVariables)
-        .source()
+    request
         .files()
         .forEach((path, bytes) -> found.putIfAbsent(path, ClientDirectory.ofFile(bytes.size())));
+    for (Input kept : request.keep()) {
+      if (kept.kind() == Input.Kind.FILE) {
+        new RevisionValues(stack)
+            .configFile(kept.name())
+            .ifPresent(
+                bytes -> found.putIfAbsent(kept.name(), ClientDirectory.ofFile(bytes.size())));
+      }
+    }
     return found;
   }
 

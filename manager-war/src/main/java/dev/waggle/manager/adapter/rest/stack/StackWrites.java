@@ -6,10 +6,9 @@ import dev.waggle.manager.adapter.rest.stack.StacksResource.PlannedStack;
 import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
-import dev.waggle.manager.core.commands.stackkey.Evidence;
 import dev.waggle.manager.core.commands.stackkey.Guard;
 import dev.waggle.manager.core.commands.stackkey.KeyRule;
-import dev.waggle.manager.core.commands.stackkey.KeySource;
+import dev.waggle.manager.core.commands.stackkey.KeyValues;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -19,18 +18,14 @@ import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.site.SiteSource;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
-import dev.waggle.manager.core.state.decision.StackKey;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.FileRunRequest;
-import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** Plans and submits a stack's commands. For a key it gathers what {@link KeyRule} needs. */
 public record StackWrites(
@@ -42,69 +37,71 @@ public record StackWrites(
     SiteSource sites) {
 
   public StackFiles load(Stack stack, DeployRequest request) {
-    return isKey() ? StackFiles.loadForKey(stack, request) : StackFiles.load(stack, request);
+    return StackFiles.load(stack, request, isKey(), true);
+  }
+
+  /** For a run or a change of values, whose files and profiles are not the stack's choice. */
+  public StackFiles loadOnce(Stack stack, DeployRequest request) {
+    return StackFiles.load(stack, request, isKey(), false);
   }
 
   public PlannedStack plan(StackFiles files) {
-    return withDesired(files, this::dryRun);
+    return plan(files, desired(files));
+  }
+
+  PlannedStack plan(StackFiles files, DesiredStack wanted) {
+    return dryRun(files.stack().name(), files.command(wanted), guard(files, wanted));
   }
 
   public StackDeployed deploy(StackFiles files) {
-    return withDesired(files, (command, guard) -> submit(files.stack().name(), command, guard));
+    return deploy(files, desired(files));
   }
 
-  private <T> T withDesired(StackFiles files, BiFunction<StackCommand, Guard, T> action) {
-    KeySource source = files.source();
+  StackDeployed deploy(StackFiles files, DesiredStack wanted) {
+    StackCommand.Done done =
+        submit(files.stack().name(), files.command(wanted), guard(files, wanted));
+    return done.answer(files.values().record(proposals.stale()));
+  }
+
+  DesiredStack desired(StackFiles files) {
     if (isKey()) {
-      files.checkForKey(source);
-      source.requireSameChoice();
+      files.checkForKey();
     }
-    DesiredStack wanted = files.desired(engine, disks, images);
-    Optional<List<Input>> marks = source.marks(isKey());
-    StackCommand command =
-        files.command(wanted.withSource(wanted.source().map(kept -> kept.withSetByKey(marks))));
-    return action.apply(command, guard(files, source, wanted));
+    return files.desired(engine, disks, images);
   }
 
   public CreatedRun run(StackFiles files, FileRunRequest request) {
-    KeySource source = files.source();
     if (isKey()) {
-      files.checkForKey(source);
+      files.checkForKey();
     }
     FileRun run = files.run(request, engine, disks);
     Command<ServiceId> create = KeyScope.of(proposals).onRun(request.name(), true, run.command());
     return new CreatedRun(
-        proposals.submit(guard(files, source, run.wanted()).on(create)), run.warnings());
+        proposals.submit(guard(files, run.wanted()).on(files.stack().name(), create)),
+        run.warnings());
   }
 
-  StackDeployed submit(String name, StackCommand command, Guard guard) {
+  StackCommand.Done submit(String name, StackCommand command, Guard guard) {
     sites.askBefore(name, false);
-    return proposals.submit(guard.on(command)).answer();
+    return proposals.submit(guard.on(name, command));
   }
 
-  PlannedStack dryRun(StackCommand command, Guard guard) {
+  PlannedStack dryRun(String name, StackCommand command, Guard guard) {
     List<StackPlan> plans = new ArrayList<>();
     Command<Boolean> recording =
         (draft, context) -> Verdict.accepted(plans.add(command.plan(draft, context)));
-    Plan forecast = forecaster.plan(guard.on(recording));
+    Plan forecast = forecaster.plan(guard.on(name, recording));
     return new PlannedStack(plans.getFirst(), forecast);
   }
 
-  private boolean isKey() {
+  boolean isKey() {
     return proposals.key().isPresent();
   }
 
-  /** For a command without files. */
-  Guard guard() {
-    return new Guard(proposals.key(), Evidence.NONE, List.of());
-  }
-
-  /** Whoever keeps a key's values may do no more with them than that key. */
-  private Guard guard(StackFiles files, KeySource source, DesiredStack wanted) {
-    List<Input> inherited = isKey() ? List.of() : source.inherited();
-    Optional<StackKey> key =
-        inherited.isEmpty() ? proposals.key() : Optional.of(new StackKey(files.stack().name(), ""));
-    return new Guard(
-        key, key.isEmpty() ? Evidence.NONE : files.evidence(wanted, engine), inherited);
+  private Guard guard(StackFiles files, DesiredStack wanted) {
+    return isKey()
+        ? new Guard(proposals.key(), files.evidence(wanted, engine), List.of())
+        : new KeyValues(files.stack(), files.values().uses())
+            .guardOfAdministrator(wanted, () -> files.evidence(wanted, engine));
   }
 }

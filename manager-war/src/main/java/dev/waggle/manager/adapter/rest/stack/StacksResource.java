@@ -1,14 +1,13 @@
 package dev.waggle.manager.adapter.rest.stack;
 
-import dev.waggle.compose.ComposeLoader;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
-import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.LogDeletion;
 import dev.waggle.manager.core.commands.stack.RestoredImages;
-import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.StackSwitch;
 import dev.waggle.manager.core.commands.stack.desired.SentLogins;
+import dev.waggle.manager.core.commands.stackvalues.KeptInputs;
+import dev.waggle.manager.core.commands.stackvalues.ValueCommands;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.stack.RevisionDifference;
@@ -34,6 +33,8 @@ import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.values.ValueRow;
+import dev.waggle.model.values.ValuesRequest;
 import dev.waggle.node.WorkLimiter;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
@@ -47,7 +48,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A stack as a whole. The gate admits viewers only to its status, revisions and changes. */
 @RestResource
@@ -91,30 +94,32 @@ public class StacksResource {
   @Path("plan")
   public Response plan(@PathParam("stack") String name, byte[] body) {
     return withFiles(
-        name, Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()), writes::plan);
+        name,
+        Fields.strict(body, DeployRequest.class).withCheck(Optional.empty()),
+        writes::load,
+        writes::plan);
   }
 
   @POST
   @Path("deploy")
   public Response deploy(@PathParam("stack") String name, byte[] body) {
-    return withFiles(name, Fields.strict(body, DeployRequest.class), writes::deploy);
+    return withFiles(name, Fields.strict(body, DeployRequest.class), writes::load, writes::deploy);
   }
 
   @POST
   @Path("run")
   public Response run(@PathParam("stack") String name, byte[] body) {
     FileRunRequest request = Fields.strict(body, FileRunRequest.class);
-    return withFiles(name, request.project(), files -> writes.run(files, request));
+    return withFiles(
+        name, request.project(), writes::loadOnce, files -> writes.run(files, request));
   }
 
   @POST
   @Path("rollback/plan")
   public PlannedStack planRollback(@PathParam("stack") String name, byte[] body) {
     RollbackRequest request = Fields.strict(body, RollbackRequest.class);
-    PlannedStack planned =
-        writes.dryRun(
-            StackCommand.rollback(name, request.withCheck(Optional.empty()), new LogCodec()),
-            writes.guard());
+    StackRollback rollback = prepare(name, request.withCheck(Optional.empty()));
+    PlannedStack planned = writes.dryRun(name, rollback.command(), rollback.guard());
     RestoredImages images =
         new RestoredImages(existing(name), planned.stack(), SentLogins.of(request.registryAuth()));
     Registries registries = new Registries(engine, ROLLBACK_LOOKUP_TIMEOUT);
@@ -125,9 +130,43 @@ public class StacksResource {
   @POST
   @Path("rollback")
   public StackDeployed rollback(@PathParam("stack") String name, byte[] body) {
-    RollbackRequest request = Fields.strict(body, RollbackRequest.class);
-    return writes.submit(
-        name, StackCommand.rollback(name, request, new LogCodec()), writes.guard());
+    StackRollback rollback = prepare(name, Fields.strict(body, RollbackRequest.class));
+    return writes.submit(name, rollback.command(), rollback.guard()).answer(Optional.empty());
+  }
+
+  /** An automatic rollback loads no files, and must not wait for those who do. */
+  private StackRollback prepare(String name, RollbackRequest request) {
+    Supplier<StackRollback> prepare =
+        () -> new StackRollback(new Stack(proposals.read(), name), request, proposals.key());
+    return request.from().isPresent() ? prepare.get() : loads.run(prepare, StacksResource::busy);
+  }
+
+  @GET
+  @Path("values")
+  public List<ValueRow> values(@PathParam("stack") String name) {
+    return KeptInputs.rows(named(name));
+  }
+
+  @POST
+  @Path("values/plan")
+  public Response planValues(@PathParam("stack") String name, byte[] body) {
+    return withValues(
+        name,
+        Fields.strict(body, ValuesRequest.class).withCheck(Optional.empty()),
+        ValueChange::plan);
+  }
+
+  @POST
+  @Path("values")
+  public Response setValues(@PathParam("stack") String name, byte[] body) {
+    return withValues(name, Fields.strict(body, ValuesRequest.class), ValueChange::write);
+  }
+
+  @DELETE
+  @Path("values")
+  public Response deleteValues(@PathParam("stack") String name) {
+    proposals.submit(ValueCommands.delete(named(name).name()));
+    return Response.noContent().build();
   }
 
   @POST
@@ -177,14 +216,15 @@ public class StacksResource {
   @GET
   @Path("defaults")
   public StackDefaults defaults(@PathParam("stack") String name) {
-    Stack stack = Stack.named(proposals.read(), name).orThrow();
-    return new StackDefaults(stack.dialect(), stack.rules(stack.dialect()));
+    Stack stack = named(name);
+    return new StackDefaults(
+        stack.dialect(), stack.rules(stack.dialect()), Optional.of(KeptInputs.names(stack)));
   }
 
   @GET
   @Path("kept")
   public KeptNames kept(@PathParam("stack") String name) {
-    return KeptInputs.names(existing(name), ComposeLoader::fileVariables);
+    return KeptInputs.names(named(name));
   }
 
   @GET
@@ -212,7 +252,8 @@ public class StacksResource {
     if (!number.matches("\\d{1,10}")) {
       throw RejectedException.badParameter("a revision is a number, such as 3");
     }
-    return KeptInputs.text(existing(name).revision(Long.parseLong(number)).orThrow());
+    Stack stack = existing(name);
+    return KeptInputs.text(stack, stack.revision(Long.parseLong(number)).orThrow());
   }
 
   @GET
@@ -227,25 +268,51 @@ public class StacksResource {
     return Stack.existing(proposals.read(), name).orThrow();
   }
 
+  private Stack named(String name) {
+    return Stack.named(proposals.read(), name).orThrow();
+  }
+
   private Response withFiles(
-      String name, DeployRequest request, Function<StackFiles, Object> action) {
+      String name,
+      DeployRequest request,
+      BiFunction<Stack, DeployRequest, StackFiles> load,
+      Function<StackFiles, Object> action) {
     return deploys.run(
         () -> {
-          Stack stack = Stack.named(proposals.read(), name).orThrow();
-          StackFiles files = loads.run(() -> writes.load(stack, request), StacksResource::busy);
-          try {
-            return files
-                .refusal()
-                .map(refusal -> Response.status(400).entity(refusal))
-                .orElseGet(() -> Response.ok(action.apply(files)))
-                .build();
-          } catch (RejectedException refused) {
-            return Response.status(400)
-                .entity(files.refusal(refused.errors()).orElseThrow(() -> refused))
-                .build();
-          }
+          Stack stack = named(name);
+          StackFiles files = loads.run(() -> load.apply(stack, request), StacksResource::busy);
+          return answer(files, () -> action.apply(files));
         },
         StacksResource::busy);
+  }
+
+  private Response withValues(
+      String name, ValuesRequest request, Function<ValueChange, Object> action) {
+    return deploys.run(
+        () -> {
+          Stack stack = named(name);
+          ValueChange change =
+              loads.run(() -> ValueChange.load(writes, stack, request), StacksResource::busy);
+          return change
+              .files()
+              .map(files -> answer(files, () -> action.apply(change)))
+              .orElseGet(() -> Response.ok(action.apply(change)).build());
+        },
+        StacksResource::busy);
+  }
+
+  private static Response answer(StackFiles files, Supplier<Object> action) {
+    try {
+      return files
+          .refusal()
+          .map(refusal -> Response.status(400).entity(refusal))
+          .orElseGet(() -> Response.ok(action.get()))
+          .build();
+    } catch (RejectedException refused) {
+      return Response.status(400)
+          .entity(files.refusal(refused.errors()).orElseThrow(() -> refused))
+          .build();
+    }
   }
 
   static <T> T busy() {

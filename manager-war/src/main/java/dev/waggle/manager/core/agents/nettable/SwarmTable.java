@@ -19,6 +19,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StackValues;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -166,6 +167,7 @@ final class SwarmTable {
           Volume _,
           RetainedSpec _,
           ConsoleSession _,
+          StackValues _,
           StoredImage _ -> {}
     }
   }

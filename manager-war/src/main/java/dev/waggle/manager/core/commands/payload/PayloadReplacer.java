@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.payload;
 
+import dev.waggle.manager.core.commands.stackvalues.ValueCommands;
 import dev.waggle.manager.core.rules.write.Cause;
 import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;
@@ -18,6 +19,7 @@ import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.Violation;
 import java.util.List;
@@ -107,6 +109,9 @@ record PayloadReplacer<I, T extends StoredObject & PayloadObject<T>>(PayloadKind
             ? relabel(draft, stored, next.spec().labelsOrEmpty(), context)
             : supersede(draft, stored, next, context);
     return written.then(_ -> {
+      if (!same && next.spec() instanceof SecretSpec secret) {
+        ValueCommands.followSecret(draft, context, secret);
+      }
       for (Service service : users) {
         ServiceSpec spec = PayloadReferences.replaceIds(service.spec(), ids, id);
         SpecWrite.of(Cause.REPLACE_SECRET, draft, context, service, spec).store().orThrow();

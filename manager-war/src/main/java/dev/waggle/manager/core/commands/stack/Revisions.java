@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
+import dev.waggle.manager.core.commands.stackvalues.ValueUpdate;
 import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.deciders.stack.RevisionRuns;
@@ -37,7 +38,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
     StackRevision newest = before.newest().orElse(null);
     boolean changed = !written.changes().isEmpty();
     if (newest != null && !changed && matches(newest, wanted, written)) {
-      if (wanted.target().isEmpty()) {
+      if (wanted.target().isEmpty() && wanted.values().filter(ValueUpdate::byKey).isEmpty()) {
         wanted.source().ifPresent(source -> refreshSource(newest, source));
       }
       if (!newest.hasConverged()) {
@@ -87,9 +88,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
   private void refreshSource(StackRevision old, KeptSource sent) {
     StackSource files = sent.source().withDirectory(old.source().orElse(sent).source().directory());
     StackRevision next = old.withSource(Optional.of(sent.withSource(files)));
-    if (sent.setByKey().isEmpty()
-        && !files.compose().contains(StackSource.ONLY_FILE)
-        && !next.equals(old)) {
+    if (!sent.isPartial() && !next.equals(old)) {
       draft.put(next.withBytes(old.bytes() + codec.bytes(next) - codec.bytes(old)));
       trim();
     }

@@ -32,29 +32,30 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Builds a rollback's desired state from a stored revision. Nothing is parsed or pulled. */
-final class RollbackTarget {
+public final class RollbackTarget {
   private RollbackTarget() {}
 
-  static DesiredStack of(Stack stack, RollbackRequest request) {
+  public static StackRevision choose(Stack stack, RollbackRequest request) {
     if (request.from().filter(from -> from != stack.newestNumber()).isPresent()) {
       throw RejectedException.conflict(
           "revision %s is no longer the newest of stack %s: nothing was rolled back. Choose a revision from \"waggle stack history\""
               .formatted(request.from().get(), stack.name()));
     }
-    StackRevision target =
-        request
-            .revision()
-            .map(number -> stack.revision(number).orThrow())
-            .or(() ->
-                stack
-                    .newest()
-                    .filter(newest -> request.from().isEmpty() && hasDrifted(stack, newest)))
-            .or(() -> Stack.lastGood(stack.revisions()))
-            .orElseThrow(() ->
-                RejectedException.badParameter(
-                    "stack "
-                        + stack.name()
-                        + " has no earlier revision that worked: deploy another file, or remove the stack with \"docker stack rm\""));
+    return request
+        .revision()
+        .map(number -> stack.revision(number).orThrow())
+        .or(() ->
+            stack.newest().filter(newest -> request.from().isEmpty() && hasDrifted(stack, newest)))
+        .or(() -> Stack.lastGood(stack.revisions()))
+        .orElseThrow(() ->
+            RejectedException.badParameter(
+                "stack "
+                    + stack.name()
+                    + " has no earlier revision that worked: deploy another file, or remove the stack with \"docker stack rm\""));
+  }
+
+  public static DesiredStack of(Stack stack, RollbackRequest request) {
+    StackRevision target = choose(stack, request);
     List<Note> notes =
         new ArrayList<>(List.of(Note.info("data in volumes is not restored, and no job runs")));
     if (!target.hasConverged()) {
@@ -116,7 +117,8 @@ final class RollbackTarget {
         BindSources.merge(stack.memory(), Stack.memoryOf(target)).withRules(stack.memory().rules()),
         DataScan.NONE,
         spared,
-        SentLogins.of(request.registryAuth()));
+        SentLogins.of(request.registryAuth()),
+        Optional.empty());
   }
 
   /** Returns the services that the target left alone, unless they were changed or pruned since. */

@@ -5,6 +5,7 @@ import static dev.waggle.manager.core.state.decision.RejectedException.conflict;
 
 import dev.waggle.manager.core.commands.data.deploy.DataConsent;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
+import dev.waggle.manager.core.commands.stackvalues.ValueUpdate;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
@@ -17,16 +18,19 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StackValues;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.values.ValueRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +52,9 @@ public final class StackCommand implements Command<StackCommand.Done> {
    * @param plan absent if the request was carried out before
    */
   public record Done(long revision, boolean changed, Optional<StackPlan> plan) {
-    public StackDeployed answer() {
-      return new StackDeployed(revision, changed, plan.map(StackPlan::notes).orElse(List.of()));
+    public StackDeployed answer(Optional<ValueRecord> record) {
+      return new StackDeployed(
+          revision, changed, plan.map(StackPlan::notes).orElse(List.of()), record);
     }
 
     @Override
@@ -104,10 +109,20 @@ public final class StackCommand implements Command<StackCommand.Done> {
         codec);
   }
 
-  public static StackCommand rollback(String name, RollbackRequest request, StackCodec codec) {
+  /**
+   * @param withValues gives the target the values that it is to run with; it may refuse
+   */
+  public static StackCommand rollback(
+      String name,
+      RollbackRequest request,
+      BiFunction<Stack, DesiredStack, DesiredStack> withValues,
+      StackCodec codec) {
     return new StackCommand(
         name,
-        state -> RollbackTarget.of(Stack.existing(state, name).orThrow(), request),
+        state -> {
+          Stack stack = Stack.existing(state, name).orThrow();
+          return withValues.apply(stack, RollbackTarget.of(stack, request));
+        },
         List.of("rollback"),
         new Options(
             request.check(),
@@ -165,6 +180,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
       throw badParameter(
           "the stack would have no service: give --profile, or remove it with \"docker stack rm\"");
     }
+    next.values().ifPresent(values -> values.requireCurrent(draft.state()));
     StackWriter.Written written = StackWriter.write(draft, context, before, next);
     Optional<Long> target = next.target().map(StackRevision::number);
     String check =
@@ -175,6 +191,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
                     before.newestNumber(),
                     before.content(),
                     target,
+                    next.values().map(values -> values.after().contents()),
                     written.changes().stream()
                         .filter(change -> !UNHASHED_ACTIONS.contains(change.action()))
                         .toList()));
@@ -206,6 +223,9 @@ public final class StackCommand implements Command<StackCommand.Done> {
                 written,
                 check,
                 Printable.cut(Printable.line(options.message()), MAX_MESSAGE_LENGTH));
+    next.values()
+        .ifPresent(values ->
+            values.write(draft, context, revision == before.newestNumber() ? 0 : revision));
     requireFits(before.state(), draft);
     return new Done(
         revision,
@@ -222,7 +242,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
                 Stream.concat(written.notes().stream(), consent.warning().stream()).toList(),
                 written.data(),
                 StackSpecs.registriesOf(next.services()),
-                consent.names())));
+                consent.names(),
+                next.values().map(ValueUpdate::plan))));
   }
 
   private void requireFits(ClusterState before, Draft draft) {
@@ -231,9 +252,12 @@ public final class StackCommand implements Command<StackCommand.Done> {
       if (change instanceof Change.Put put
           && !before.find(put.ref()).equals(Optional.of(put.object()))) {
         String part =
-            put.object() instanceof PayloadObject<?> payload
-                ? payload.name()
-                : put.object() instanceof Service service ? service.name() : "revisions";
+            switch (put.object()) {
+              case PayloadObject<?> payload -> payload.name();
+              case Service service -> service.name();
+              case StackValues _ -> "values";
+              default -> "revisions";
+            };
         parts.merge(part, codec.bytes(put.object()), Long::sum);
       }
     }

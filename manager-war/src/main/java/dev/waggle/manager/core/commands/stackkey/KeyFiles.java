@@ -25,7 +25,7 @@ public final class KeyFiles {
   public static void check(
       Stack stack, StackSpecs specs, List<WrittenBind> binds, Map<String, Note> places) {
     StackReach.requireNoRoot(stack);
-    KeyRefusals refusals = new KeyRefusals(places, List.of());
+    KeyRefusals refusals = new KeyRefusals(places, Optional.empty());
     for (WrittenBind bind : binds) {
       if (bind.relative().filter(path -> isOfProject(stack, path)).isEmpty()
           && !isDeployed(stack, specs, bind)) {

@@ -2,15 +2,14 @@ package dev.waggle.manager.core.commands.stackkey;
 
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;
-import dev.waggle.model.meta.Words;
 import dev.waggle.model.site.TraefikLabels;
-import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.Note;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Collects what a key may not do, each at its line of the Compose files. */
@@ -40,17 +39,12 @@ final class KeyRefusals {
   private final List<Note> errors = new ArrayList<>();
 
   /**
-   * @param inherited as in {@link Guard}
+   * @param ofAdministrator the advice for one who keeps a key's values
    */
-  KeyRefusals(Map<String, Note> places, List<Input> inherited) {
+  KeyRefusals(Map<String, Note> places, Optional<String> ofAdministrator) {
     this.places = places;
-    this.isOfKey = inherited.isEmpty();
-    this.advice =
-        isOfKey
-            ? "An administrator must deploy it once"
-            : "This deploy keeps what a key has set, and so may do no more than that: give %s yourself"
-                .formatted(
-                    Printable.line(Words.names(inherited.stream().map(Input::name).toList())));
+    this.isOfKey = ofAdministrator.isEmpty();
+    this.advice = ofAdministrator.orElse("An administrator must deploy it once");
   }
 
   /**

@@ -20,7 +20,7 @@ public record KeyRule<R>(Guard guard, Command<R> command) implements Command<R> 
   public static <R> Command<R> guard(StackKey key, Command<R> command) {
     return command instanceof KeyRule<R>
         ? command
-        : new Guard(Optional.of(key), Evidence.NONE, List.of()).on(command);
+        : new Guard(Optional.of(key), Evidence.NONE, List.of()).on(key.stack(), command);
   }
 
   @Override
@@ -32,7 +32,10 @@ public record KeyRule<R>(Guard guard, Command<R> command) implements Command<R> 
     R result = draft.onBehalfOf(actor, () -> command.decide(draft, context)).orThrow();
     Evidence evidence = guard.evidence();
     Ownership own = new Ownership(key, before, draft.state(), evidence.scan());
-    KeyRefusals refusals = new KeyRefusals(evidence.places(), guard.inherited());
+    KeyRefusals refusals =
+        new KeyRefusals(
+            evidence.places(),
+            guard.inherited().isEmpty() ? Optional.empty() : Optional.of(guard.advice()));
     boolean runsNewCode = new ServiceChanges(own, evidence.pullable(), refusals).check();
     runsNewCode |= new ObjectChanges(own, refusals).check();
     if (runsNewCode) {

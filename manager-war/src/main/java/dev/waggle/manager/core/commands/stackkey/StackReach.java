@@ -57,10 +57,13 @@ public final class StackReach {
     return new StackReach(stack).items.stream().map(Item::text).distinct().toList();
   }
 
+  static List<String> rootOf(Stack stack) {
+    return new StackReach(stack)
+        .items.stream().filter(Item::isRoot).map(Item::text).distinct().toList();
+  }
+
   public static void requireNoRoot(Stack stack) {
-    List<String> root =
-        new StackReach(stack)
-            .items.stream().filter(Item::isRoot).map(Item::text).distinct().toList();
+    List<String> root = rootOf(stack);
     if (!root.isEmpty()) {
       throw new RejectedException(
           Rejection.forbidden(

@@ -6,7 +6,6 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RemovedStack;
-import dev.waggle.model.stack.StackSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +38,7 @@ public record AbsentNames(Stack stack, KeptSource file) {
         stack.state().hasStack(stack.name())
             ? reservedBy(stack).isEmpty()
             : stack.removed().flatMap(RemovedStack::hadNoReservedNames).orElse(false)
-                && !file.source().compose().contains(StackSource.ONLY_FILE);
+                && !file.isPartial();
     return mayRely && !taken().isEmpty() ? file.withNames(Optional.empty()) : file;
   }
 

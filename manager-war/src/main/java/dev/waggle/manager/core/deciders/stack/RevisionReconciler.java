@@ -7,6 +7,7 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StackValues;
 import dev.waggle.model.stack.Rollout;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ public final class RevisionReconciler implements Decider {
       List<StackRevision> revisions = draft.state().revisionsOf(name);
       if (!draft.state().hasStack(name) && !revisions.isEmpty()) {
         RemovedStacks.add(draft, new Stack(draft.state(), name));
+        keepValues(draft, context, name);
         revisions.forEach(draft::remove);
       } else if (!revisions.isEmpty() && !revisions.getFirst().isGood()) {
         long tasks =
@@ -68,6 +70,16 @@ public final class RevisionReconciler implements Decider {
   @Override
   public long nextMillis() {
     return dueMillis.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+  }
+
+  /** The values outlive the revisions, which may be their only place. */
+  private static void keepValues(Draft draft, DecisionContext context, String name) {
+    StackValues values = new Stack(draft.state(), name).values();
+    if (values.id().isEmpty()
+        && !values.values().isEmpty()
+        && Stack.admitValues(draft, context).isEmpty()) {
+      draft.put(values.withId(context.freshId()));
+    }
   }
 
   private static Set<String> changedStacks(Draft draft) {

@@ -1,17 +1,22 @@
 package dev.waggle.manager.core.deciders.stack;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Table;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.UpgradeRule;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StackValues;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.Stopped;
@@ -106,6 +111,36 @@ public record Stack(ClusterState state, String name) {
                     Rejection.EngineKind.NOT_FOUND,
                     "stack %s has no revision %s: \"waggle stack history %s\" lists those that are kept"
                         .formatted(name, number, name))));
+  }
+
+  /** Call it right before values are stored. */
+  public static Optional<Rejection> admitValues(Draft draft, DecisionContext context) {
+    return UpgradeRule.require(draft, context, "storing a stack's values", new Release(0, 7));
+  }
+
+  public StackValues values() {
+    return state.stackValues().get(name).orElseGet(new RevisionValues(this)::current);
+  }
+
+  /** The revision with the files that this one was made from. A state that was found has none. */
+  public Optional<StackRevision> originOf(StackRevision revision) {
+    if (revision.source().isPresent()) {
+      return Optional.of(revision);
+    }
+    long from = revision.summary().target().orElse(revision.number() - 1);
+    return revisions().stream()
+        .filter(one -> one.number() <= from)
+        .findFirst()
+        .flatMap(this::originOf);
+  }
+
+  /** The number of the newest revision before this one that has worked, or else 0. */
+  public long goodBefore(long number) {
+    return revisions().stream()
+        .filter(one -> one.number() < number && one.isGood())
+        .findFirst()
+        .map(StackRevision::number)
+        .orElse(0L);
   }
 
   /** Returns how the Compose file is read. A stack without revisions was deployed by Docker. */

@@ -11,6 +11,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StackValues;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -177,6 +178,7 @@ public final class SwarmEvents {
           RetainedSpec _,
           ConsoleSession _,
           StackRevision _,
+          StackValues _,
           StoredImage _ -> {}
     }
   }

@@ -15,6 +15,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StackValues;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -55,6 +56,7 @@ public final class Changes {
             RetainedSpec _,
             ConsoleSession _,
             StackRevision _,
+            StackValues _,
             StoredImage _ ->
             Optional.empty();
       };

@@ -19,6 +19,7 @@ import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StackValues;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
@@ -104,7 +105,7 @@ public final class HistoryRows {
       case SERVICE, RETAINED_SPEC -> "service";
       case TASK -> "task";
       case CONSOLE_SESSION -> "session";
-      case STACK_REVISION -> "stack";
+      case STACK_REVISION, STACK_VALUES -> "stack";
     };
   }
 
@@ -174,6 +175,7 @@ public final class HistoryRows {
                               .createdAt()
                               .plus(session.lifetime())
                               .truncatedTo(ChronoUnit.SECONDS)));
+      case StackValues _ -> Optional.empty(); // "waggle stack env ls" says who has changed them
       case RetainedSpec _ -> Optional.empty(); // the service's row covers it
     };
   }

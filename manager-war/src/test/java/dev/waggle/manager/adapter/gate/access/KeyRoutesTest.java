@@ -42,6 +42,9 @@ class KeyRoutesTest {
       GET /waggle/v1/stacks/x/logs
       GET /waggle/v1/stacks/x/defaults
       GET /waggle/v1/stacks/x/kept
+      GET /waggle/v1/stacks/x/values
+      POST /waggle/v1/stacks/x/values
+      POST /waggle/v1/stacks/x/values/plan
       GET /waggle/v1/stacks/x/progress
       GET /waggle/v1/stacks/x/revisions
       GET /waggle/v1/stacks/x/status

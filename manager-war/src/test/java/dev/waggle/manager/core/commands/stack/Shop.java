@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.host.LocalHost;
-import dev.waggle.manager.adapter.rest.stack.LogCodec;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.adapter.rest.stack.StackRollback;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
@@ -22,6 +22,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.image.Blob;
 import dev.waggle.model.image.ImageContent;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeNetwork;
@@ -46,6 +47,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.jar.Manifest;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -163,7 +165,10 @@ public final class Shop {
             .nodes()
             .forEach(node ->
                 draft.put(
-                    node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(ready))))));
+                    node.withBookkeeping(
+                        node.bookkeeping()
+                            .withNetwork(Optional.of(ready))
+                            .withRelease(Optional.of(Release.CURRENT))))));
   }
 
   public Stack stack() {
@@ -241,8 +246,11 @@ public final class Shop {
 
   public StackPlan rollBack(String json) {
     return submit(
-            StackCommand.rollback(
-                "shop", EngineJson.api().fromJson(json, RollbackRequest.class), new LogCodec()))
+            new StackRollback(
+                    stack(),
+                    EngineJson.api().fromJson(json, RollbackRequest.class),
+                    Optional.empty())
+                .command())
         .plan()
         .orElseThrow();
   }

@@ -304,6 +304,7 @@ class StackCopyTest {
         StackCommand.rollback(
             "copy",
             EngineJson.api().fromJson("{\"Revision\":" + sharing + "}", RollbackRequest.class),
+            (_, wanted) -> wanted,
             new LogCodec()));
     assertThat(world.stored("copy_files").spec().toString()).contains("/mnt/up");
   }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
+import dev.waggle.manager.core.commands.stackvalues.KeptInputs;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -141,7 +142,7 @@ class StackDeployTest {
     DeployRequest less = shop.request("services: {db: {image: 'db:1'}}");
 
     assertThatThrownBy(() -> shop.deploy(less.withStrict(true))).hasMessageContaining("--strict");
-    assertThat(shop.deploy(less).answer().notes())
+    assertThat(shop.deploy(less).answer(Optional.empty()).notes())
         .extracting(Note::text)
         .containsExactly("service shop_web is not in the file, and stays: --prune removes it");
     assertThat(shop.status().services())
@@ -264,14 +265,13 @@ class StackDeployTest {
   void an_editor_gets_only_the_compose_file_and_keeps_the_rest_by_name() {
     shop.rollOut(FILE);
     StackRevision revision = shop.stack().newest().orElseThrow();
-    RevisionText text = KeptInputs.text(revision);
+    RevisionText text = KeptInputs.text(shop.stack(), revision);
     shop.files.clear();
 
     assertThat(text.files()).isEqualTo(Map.of("compose.yaml", Shop.bytes(FILE)));
     assertThat(revision.source().orElseThrow().source().files()).doesNotContainKey("key.txt");
-    assertThat(shop.deploy(shop.request(FILE).withKeep(text.kept())).changed()).isFalse();
-    assertThat(StackFiles.load(shop.stack(), shop.request(FILE)).loaded().missing())
-        .contains(new Input(Input.Kind.FILE, "key.txt"));
+    assertThat(text.kept()).extracting(Input::name).containsExactly(".env", "key.txt", "TOKEN");
+    assertThat(shop.deploy(shop.request(FILE)).changed()).isFalse();
   }
 
   @Test
@@ -325,8 +325,7 @@ class StackDeployTest {
     shop.files.put(".env", "TOKEN=t\nKEY=old");
     shop.deploy(file);
     shop.files.put(".env", "TOKEN=t\nKEY=new");
-    shop.deploy(
-        shop.request(file).withKeep(KeptInputs.text(shop.stack().newest().orElseThrow()).kept()));
+    shop.deploy(shop.request(file));
     assertThat(shop.key().spec().data()).contains(Shop.bytes("new"));
   }
 

@@ -10,7 +10,10 @@ import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackPlan;
+import dev.waggle.model.values.Assignment;
+import dev.waggle.model.values.ValueKey;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +38,7 @@ configs: {plan: {content: daily}}
     List<Task> backup = shop.world.running("shop_backup");
     for (String release : List.of("web:2", "web:3")) {
       shop.files.put("key.txt", release);
-      shop.deploy(shop.request(FILE.replace("web:1", release)).withPrune(true).withStrict(true));
+      shop.deploy(withoutProfiles(FILE.replace("web:1", release)).withPrune(true).withStrict(true));
       shop.converge();
       assertThat(shop.status().drift()).isEmpty();
     }
@@ -53,7 +56,12 @@ configs: {plan: {content: daily}}
   private void spareBackup() {
     shop.deploy(shop.request(FILE).withProfiles(List.of("backup")));
     shop.converge();
-    shop.rollOut(FILE);
+    shop.deploy(withoutProfiles(FILE));
+    shop.converge();
+  }
+
+  private DeployRequest withoutProfiles(String yaml) {
+    return shop.request(yaml).withSet(Optional.of(List.of(Assignment.set(ValueKey.PROFILES, ""))));
   }
 
   @Test

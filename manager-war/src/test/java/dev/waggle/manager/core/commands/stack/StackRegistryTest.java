@@ -182,7 +182,7 @@ class StackRegistryTest {
     shop.converge();
     shop.registry.errors.put("new", RegistryError.NOT_FOUND);
     if (passes) {
-      assertThat(deployWith("new", yaml).answer().notes())
+      assertThat(deployWith("new", yaml).answer(Optional.empty()).notes())
           .anyMatch(note -> note.text().contains("The digest that runs is kept"));
     } else {
       assertThatThrownBy(() -> deployWith("new", yaml)).hasMessageContaining("registry refused");

@@ -35,10 +35,9 @@ class StackRollbackTest {
   private final PolicyWorld world = shop.world;
 
   @Test
-  void it_restores_digest_secret_and_services_without_a_registry() {
+  void it_restores_digest_and_services_but_no_old_secret_without_a_registry() {
     String pinned = shop.registry.push("web:1", 'a');
     shop.rollOut(FILE);
-    Secret key = shop.key();
     shop.registry.push("web:1", 'b');
     for (String next : List.of("second", "third")) {
       shop.files.put("key.txt", next);
@@ -48,14 +47,10 @@ class StackRollbackTest {
 
     assertThat(lines(shop.rollBack("{\"Revision\":1}").changes()))
         .containsExactly(
-            "update shop_key Data",
-            "remove shop_cache",
-            "create shop_db Image Replicas",
-            "update shop_web Image Secrets.shop_key");
+            "remove shop_cache", "create shop_db Image Replicas", "update shop_web Image");
     shop.converge();
     assertThat(shop.image("shop_web")).isEqualTo(pinned);
-    assertThat(shop.key().spec()).isEqualTo(key.spec());
-    assertThat(shop.key().id()).isEqualTo(key.id());
+    assertThat(shop.key().spec().data()).contains(Shop.bytes("third"));
     assertThat(world.status("shop_web")).startsWith("rollback_completed");
   }
 

@@ -156,6 +156,7 @@ final class WriteScene {
     return StackCommand.rollback(
         "shop",
         new RollbackRequest(Optional.of(1L), Optional.empty(), Optional.empty(), ""),
+        (_, wanted) -> wanted,
         new LogCodec());
   }
 

@@ -2,9 +2,8 @@ package dev.waggle.manager.core.commands.stackkey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.compose.ComposeLoader;
-import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.Shop;
+import dev.waggle.manager.core.commands.stackvalues.KeptInputs;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Payload;
@@ -47,7 +46,7 @@ class ExampleShopKeyTest {
     shop.disks.settle(shop.world);
     Map<String, Object> before = specs();
 
-    KeptNames kept = KeptInputs.names(shop.stack(), ComposeLoader::fileVariables);
+    KeptNames kept = KeptInputs.names(shop.stack());
     Map<String, Payload> checkout = new TreeMap<>(first.files());
     checkout.keySet().removeIf(path -> path.endsWith(".env"));
     Map<String, String> images = new TreeMap<>(first.images().orElseThrow());

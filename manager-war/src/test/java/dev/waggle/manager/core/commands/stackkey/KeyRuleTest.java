@@ -4,15 +4,14 @@ import static dev.waggle.manager.core.commands.stackkey.ShopKey.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.compose.ComposeLoader;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.KeyScope;
 import dev.waggle.manager.adapter.rest.ServicesResource;
 import dev.waggle.manager.adapter.rest.TasksResource;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
-import dev.waggle.manager.core.commands.stack.KeptInputs;
 import dev.waggle.manager.core.commands.stack.Shop;
+import dev.waggle.manager.core.commands.stackvalues.KeptInputs;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Cluster;
@@ -281,7 +280,7 @@ class KeyRuleTest {
   }
 
   private List<Input> allKept() {
-    return KeptInputs.names(shop.stack(), ComposeLoader::fileVariables).inputs();
+    return KeptInputs.names(shop.stack()).inputs();
   }
 
   private void addKey() {
@@ -309,7 +308,7 @@ class KeyRuleTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_variable_that_refers_to_a_key_s_is_the_key_s(boolean viaAdministrator) {
+  void a_key_s_variable_reaches_no_further_through_a_reference(boolean viaAdministrator) {
     String env = "BASE=/srv/uploads\nDATA=${BASE}";
     shop.files.put(".env", env);
     key.asAdministrator("shop", BINDS_DATA);
@@ -324,21 +323,22 @@ class KeyRuleTest {
     }
     assertThat(key.deploy(release(STORES_DATA, DATA))).isEmpty();
 
-    assertThat(keepAll(BINDS_DATA)).contains("Mounts./uploads", "give DATA yourself");
+    assertThat(keepAll(BINDS_DATA)).contains("Mounts./uploads", "give BASE yourself");
   }
 
   @Test
-  void a_key_s_variable_that_hides_a_line_of_a_sent_file_is_the_key_s() {
+  void a_key_s_variable_does_not_hide_an_administrator_s_new_line() {
     assertThat(key.deploy(release(STORES_DATA).withVariables(Map.of("DATA", "/srv/other"))))
         .isEmpty();
     shop.files.put(".env", "DATA=/srv/uploads");
     shop.disks.fill("/srv/other", "n1", "n2", "n3");
 
-    assertThat(key.deployAsAdministrator(release(BINDS_DATA, DATA))).contains("give DATA yourself");
+    assertThat(key.deployAsAdministrator(release(BINDS_DATA, DATA))).isEmpty();
+    assertThat(StackReach.of(shop.stack())).contains("shop_web: the path /srv/uploads");
   }
 
   @Test
-  void a_file_whose_config_a_key_has_filled_with_only_is_the_key_s() {
+  void a_config_that_a_key_has_filled_with_only_changes_no_value() {
     shop.files.put(".env", "DATA=/srv/uploads");
     key.asAdministrator("shop", BINDS_DATA);
     shop.files.remove(".env");
@@ -347,12 +347,12 @@ class KeyRuleTest {
         .isEmpty();
     shop.disks.fill("/srv/other", "n1", "n2", "n3");
 
-    assertThat(key.deployAsAdministrator(release(BINDS_DATA, ENV)))
-        .contains("Mounts./uploads", "give .env yourself");
+    assertThat(key.deployAsAdministrator(release(BINDS_DATA, ENV))).isEmpty();
+    assertThat(StackReach.of(shop.stack())).contains("shop_web: the path /srv/uploads");
   }
 
   @Test
-  void a_file_whose_config_a_key_has_rolled_back_is_the_key_s() {
+  void a_key_s_rollback_does_not_bring_back_what_an_administrator_has_replaced() {
     addKey();
     shop.files.put(".env", "DATA=/srv/other");
     assertThat(key.deploy(release(FILE + ENV_AS_CONFIG))).isEmpty();
@@ -364,7 +364,8 @@ class KeyRuleTest {
     assertThat(key.refusal(() -> key.stacks.rollback("shop", json(Map.of("Revision", found)))))
         .isEmpty();
 
-    assertThat(keepAll(BINDS_DATA)).contains("Mounts./uploads", "give .env yourself");
+    assertThat(keepAll(BINDS_DATA)).isEmpty();
+    assertThat(StackReach.of(shop.stack())).contains("shop_web: the path /srv/uploads");
   }
 
   @Test

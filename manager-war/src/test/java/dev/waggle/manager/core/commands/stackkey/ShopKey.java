@@ -32,11 +32,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The key {@code ci} of the stack {@code shop}, at the leader's resources. */
-final class ShopKey implements RequestProposals.Manager {
+public final class ShopKey implements RequestProposals.Manager {
   static final StackKey KEY = new StackKey("shop", "client ci");
 
   final Checkout checkout = new Checkout();
-  final Shop shop = checkout.shop;
+  public final Shop shop = checkout.shop;
   final Proposals proposals =
       new RequestProposals(
           this,
@@ -56,6 +56,26 @@ final class ShopKey implements RequestProposals.Manager {
       new StackWrites(proposals, forecaster, shop.registry, shop.disks, shop.layers, sites);
   final StacksResource stacks =
       new StacksResource(proposals, forecaster, shop.registry, shop.disks, shop.layers, sites);
+
+  /** The writes of an administrator, or with "" those of the key. */
+  public StackWrites writesOf(String administrator) {
+    RequestProposals.Facts facts =
+        new RequestProposals.Facts(
+            Optional.empty(),
+            Optional.of(administrator),
+            Optional.empty(),
+            Optional.empty(),
+            false);
+    return administrator.isEmpty()
+        ? writes
+        : new StackWrites(
+            new RequestProposals(this, facts, _ -> {}),
+            forecaster,
+            shop.registry,
+            shop.disks,
+            shop.layers,
+            sites);
+  }
 
   private static <T> T standIn(Class<T> type, InvocationHandler handler) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));

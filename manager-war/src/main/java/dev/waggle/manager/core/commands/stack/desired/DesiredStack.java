@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.stack.desired;
 
 import dev.waggle.manager.core.commands.data.DataScan;
+import dev.waggle.manager.core.commands.stackvalues.ValueUpdate;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Verdict;
@@ -29,6 +30,7 @@ import java.util.function.Supplier;
  * @param inactive the services that have no active profile, or that a rollback spares. They stay as
  *     they are
  * @param logins the logins that came with the request
+ * @param values what becomes of the stack's values
  */
 @RecordBuilder
 public record DesiredStack(
@@ -44,7 +46,8 @@ public record DesiredStack(
     StackMemory memory,
     DataScan dataScan,
     List<String> inactive,
-    SentLogins logins)
+    SentLogins logins,
+    Optional<ValueUpdate> values)
     implements DesiredStackBuilder.With {
   @Override
   public String toString() {

@@ -1,4 +1,4 @@
-package dev.waggle.compose.project;
+package dev.waggle.model.values;
 
 import dev.waggle.model.spec.Payload;
 import java.nio.ByteBuffer;
@@ -9,8 +9,8 @@ import java.nio.CharBuffer;
  *
  * @param invalidLine the first line that is not text in {@link Payload#charset}; else 0
  */
-record DecodedText(String text, int invalidLine) {
-  static DecodedText of(Payload file) {
+public record DecodedText(String text, int invalidLine) {
+  public static DecodedText of(Payload file) {
     CharBuffer chars = CharBuffer.allocate(file.size());
     boolean isValid =
         !file.charset().newDecoder().decode(ByteBuffer.wrap(file.bytes()), chars, true).isError();
