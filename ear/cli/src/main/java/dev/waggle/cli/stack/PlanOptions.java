@@ -77,6 +77,7 @@ final class PlanOptions extends ComposeOptions {
     if (serviceToRun.isEmpty()) {
       keep(project, defaults, chosen, keep || !empty.isEmpty());
     }
+    project.refuseUnaskedOverride();
     project.alsoBuild(service ->
         builds.isBuilt(service, stack, api, serviceToRun.isEmpty() ? terminal::printErr : _ -> {}));
     int stackRules = rules.map(Integer::valueOf).orElse(defaults.rules());

@@ -60,6 +60,10 @@ final class Project implements Sources {
   private StackSource chosen;
 
   private Optional<KeptValues> kept = Optional.empty();
+
+  /** Present if neither this command nor the stack chooses the Compose files. */
+  private Optional<OverrideFile> unchosen = Optional.empty();
+
   final CheckoutRecords records;
 
   Project(ComposeOptions options, Caller caller, InputStream in) {
@@ -134,10 +138,14 @@ final class Project implements Sources {
   void keep(KeptNames names, Dialect dialect) {
     request =
         request.withEnvFiles(request.envFiles().isEmpty() ? names.envFiles() : request.envFiles());
+    OverrideFile override = new OverrideFile(new Git(caller, directory), names);
     Set<String> defined = ComposeLoader.fileVariables(dialect, request, this).keySet();
     Predicate<String> isSet = name -> defined.contains(name) || caller.setting(name).isPresent();
     if (request.compose().isEmpty() && !isSet.test("COMPOSE_FILE")) {
       request = request.withCompose(names.compose());
+      if (names.compose().isEmpty()) {
+        unchosen = Optional.of(override);
+      }
     }
     if (request.profiles().isEmpty()
         && !isSet.test("COMPOSE_PROFILES")
@@ -152,12 +160,20 @@ final class Project implements Sources {
                 : !defined.contains(input.name())
                     && !caller.environment().containsKey(input.name())
                     && !input.name().startsWith("COMPOSE_");
-    KeptValues values = new KeptValues(names, names.inputs().stream().filter(isLacking).toList());
+    KeptValues values =
+        new KeptValues(
+            names,
+            Stream.concat(names.inputs().stream().filter(isLacking), override.toKeep().stream())
+                .toList());
     kept = Optional.of(values);
     // New relative binds belong beside the others, not into a bare checkout's path.
     if (isJob() || values.inputs().stream().anyMatch(input -> input.kind() == Input.Kind.FILE)) {
       request = request.withDirectory(names.directory().or(request::directory));
     }
+  }
+
+  void refuseUnaskedOverride() {
+    unchosen.ifPresent(OverrideFile::refuseIfUnasked);
   }
 
   private boolean isJob() {
@@ -298,8 +314,9 @@ final class Project implements Sources {
 
   /** Reads a file that is not to be sent. */
   Entry peek(String path, int maxBytes) {
-    Entry entry =
-        piped.containsKey(path) ? new Content(piped.get(path)) : readDisk(path, maxBytes + 1);
+    Optional<Payload> known =
+        kept.flatMap(values -> values.file(path)).or(() -> Optional.ofNullable(piped.get(path)));
+    Entry entry = known.<Entry>map(Content::new).orElseGet(() -> readDisk(path, maxBytes + 1));
     return entry instanceof Content content && content.bytes().size() > maxBytes
         ? Absent.TOO_LARGE
         : entry;

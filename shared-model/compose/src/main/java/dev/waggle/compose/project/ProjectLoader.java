@@ -30,12 +30,6 @@ import java.util.stream.Stream;
 /** Finds a project's files, name and profiles, and builds the {@link Project}. Single-use. */
 public final class ProjectLoader implements Project.Reader {
   private static final int MAX_SERVICES = 200;
-  private static final List<String> OVERRIDE_FILES =
-      List.of(
-          "compose.override.yml",
-          "compose.override.yaml",
-          "docker-compose.override.yml",
-          "docker-compose.override.yaml");
 
   private final StackSource request;
   private final LoadContext context;
@@ -216,7 +210,8 @@ public final class ProjectLoader implements Project.Reader {
     }
     String main =
         firstExisting(StackSource.DEFAULT_FILES).orElse(StackSource.DEFAULT_FILES.getFirst());
-    return Stream.concat(Stream.of(main), firstExisting(OVERRIDE_FILES).stream()).toList();
+    return Stream.concat(Stream.of(main), firstExisting(StackSource.OVERRIDE_FILES).stream())
+        .toList();
   }
 
   private Optional<String> firstExisting(List<String> names) {

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param compose the choice of files, as in {@link StackSource}; likewise the next three
  * @param watched the other variables that a client sends if its shell has them: kept lines refer to
  *     them, or have their names
+ * @param override the override file that the stack was deployed with
  */
 public record KeptNames(
     long revision,
@@ -21,4 +22,5 @@ public record KeptNames(
     List<String> profiles,
     Optional<String> directory,
     List<Input> inputs,
-    List<String> watched) {}
+    List<String> watched,
+    Optional<String> override) {}

@@ -27,6 +27,14 @@ public record StackSource(
   public static final List<String> DEFAULT_FILES =
       List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
 
+  /** Likewise for the file that is merged over it. */
+  public static final List<String> OVERRIDE_FILES =
+      List.of(
+          "compose.override.yml",
+          "compose.override.yaml",
+          "docker-compose.override.yml",
+          "docker-compose.override.yaml");
+
   /** The profile that {@code deploy --only} gives the other services. Compose has no such name. */
   public static final String LEFT_OUT = "--only";
 

@@ -3,12 +3,16 @@ package dev.waggle.manager.core.commands.stackvalues;
 import dev.waggle.manager.core.deciders.stack.RevisionValues;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.rules.text.Texts;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.values.DecodedText;
 import dev.waggle.model.values.EnvText;
 import dev.waggle.model.values.RevisedValue;
 import dev.waggle.model.values.StackValue;
@@ -17,13 +21,18 @@ import dev.waggle.model.values.ValueRow;
 import dev.waggle.model.values.ValueSheet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Names what a stack has stored. No answer of this class holds a value. */
+/** Names what a stack has stored. No public answer of this class holds a value. */
 public final class KeptInputs {
+  private static final Pattern BUILD_KEY =
+      Pattern.compile("(?m)(^|[{,])\\h*[\"']?build[\"']?\\h*:");
+
   private KeptInputs() {}
 
   /** Gives an editor the Compose files of a revision. */
@@ -76,7 +85,37 @@ public final class KeptInputs {
         sheet.choice(ValueKey.PROFILES),
         stack.directory(),
         List.copyOf(inputs),
-        List.copyOf(watched));
+        List.copyOf(watched),
+        override(stack));
+  }
+
+  private static KeptSource deployed(Stack stack) {
+    return stack
+        .newest()
+        .flatMap(stack::originOf)
+        .flatMap(StackRevision::source)
+        .orElse(KeptSource.NONE);
+  }
+
+  private static Optional<String> override(Stack stack) {
+    return deployed(stack).chosenFiles().stream()
+        .skip(1)
+        .filter(StackSource.OVERRIDE_FILES::contains)
+        .findFirst();
+  }
+
+  /** The deployed override file, which is the one Compose file that git may ignore. */
+  static Optional<Payload> overrideFile(Stack stack, DeployRequest request, String path) {
+    Optional<Payload> file =
+        override(stack).filter(path::equals).map(deployed(stack).composeTexts()::get);
+    boolean hasBuilt = !request.images().orElse(Map.of()).isEmpty();
+    if (hasBuilt
+        && file.filter(text -> BUILD_KEY.matcher(DecodedText.of(text).text()).find()).isPresent()) {
+      throw RejectedException.badParameter(
+          "the stack's %s changes a build, and this checkout would build without it: move build to a file that git tracks, or add that file here"
+              .formatted(path));
+    }
+    return file;
   }
 
   public static List<ValueRow> rows(Stack stack) {

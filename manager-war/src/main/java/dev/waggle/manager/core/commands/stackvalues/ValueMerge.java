@@ -121,7 +121,10 @@ public final class ValueMerge {
     if (sent.isPresent() || !request.keep().contains(new Input(Input.Kind.FILE, path))) {
       return sent;
     }
-    Optional<Payload> kept = new RevisionValues(stack).configFile(path);
+    Optional<Payload> kept =
+        new RevisionValues(stack)
+            .configFile(path)
+            .or(() -> KeptInputs.overrideFile(stack, request, path));
     kept.ifPresent(_ -> report.keptFile(path));
     return kept;
   }
