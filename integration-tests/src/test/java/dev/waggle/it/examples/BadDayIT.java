@@ -204,7 +204,8 @@ class BadDayIT {
       case ANOTHER_SERVICE_STOPPED -> {}
       case MAINTENANCE -> user.run(ENV + "waggle stack exec db touch /data/maintenance");
       case BESIDE_A_COPY ->
-          user.run(ENV + "COMPOSE_PROJECT_NAME=copy" + DEPLOY + " --only db,worker");
+          user.run(
+              ENV + "COMPOSE_PROJECT_NAME=copy" + DEPLOY + " --only db,worker --share-secrets");
       case MACHINE_DRAINED -> {
         user.run("docker node update --availability drain " + name(GOES));
         awaitMembers("2/3");

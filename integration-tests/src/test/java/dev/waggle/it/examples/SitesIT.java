@@ -74,7 +74,7 @@ class SitesIT {
   }
 
   private static void makeMistakes() {
-    assertThat(first.run(1, DEPLOY + "site.yaml rehearsal")).contains("shop_web");
+    assertThat(first.run(1, DEPLOY + "site.yaml --share-secrets rehearsal")).contains("shop_web");
     assertThat(first.run(1, "SITE=shop.test" + BLOG)).contains("shop_web");
     assertThat(first.run(1, "NAME=shop" + WIKI)).contains("shop_web");
 

@@ -7,6 +7,7 @@ import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
+import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.FileRole;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -58,7 +59,12 @@ final class InputRecorder implements Inputs {
                 case TOO_LARGE -> " has more than " + maxBytes + " bytes; make it smaller";
                 case UNREADABLE -> " cannot be read; check its permissions";
               };
-          notes.error(at, "the file " + at.template().orElse(path) + problem);
+          String named = at.template().orElse(path);
+          notes.error(
+              at,
+              "the file "
+                  + (role == FileRole.PLAIN ? named : Environments.file(named, environment()))
+                  + problem);
           if (absent || sources.needsAllInputs()) {
             addMissing(Input.Kind.FILE, path);
           }
@@ -76,6 +82,16 @@ final class InputRecorder implements Inputs {
       variables.put(name, value.get());
     }
     return value;
+  }
+
+  @Override
+  public String environment() {
+    return sources.environment();
+  }
+
+  @Override
+  public boolean isRequired(String variable) {
+    return sources.isRequired(variable);
   }
 
   @Override

@@ -73,10 +73,18 @@ public record LoadedStack(
   }
 
   public LoadedStack withNotes(List<Note> others) {
+    return with(specs, others);
+  }
+
+  public LoadedStack withSpecs(StackSpecs others) {
+    return with(others, notes);
+  }
+
+  private LoadedStack with(StackSpecs newSpecs, List<Note> newNotes) {
     return new LoadedStack(
         name,
-        specs,
-        others,
+        newSpecs,
+        newNotes,
         missing,
         uses,
         supplies,

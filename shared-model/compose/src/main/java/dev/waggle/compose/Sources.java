@@ -37,6 +37,16 @@ public interface Sources {
     return read(path, maxBytes);
   }
 
+  /** The name that {@code --env} gave, or nothing. */
+  default String environment() {
+    return "";
+  }
+
+  /** Whether the variable must be set wherever it has no default. */
+  default boolean isRequired(String variable) {
+    return false;
+  }
+
   /** Whether a file that is refused counts as missing. */
   default boolean needsAllInputs() {
     return false;

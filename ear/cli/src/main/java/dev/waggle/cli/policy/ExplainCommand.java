@@ -7,8 +7,10 @@ import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.SwarmCommand;
 import dev.waggle.cli.stack.StackChoice;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.values.Environments;
 import dev.waggle.protocol.Paths;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,6 +20,10 @@ public final class ExplainCommand extends SwarmCommand {
   @Parameters(arity = "0..1", paramLabel = "SERVICE")
   @Matches(regex = "\\w[\\w.-]*", expected = "a name or ID from \"docker service ls\"")
   String service = "";
+
+  @Option(names = "--env", paramLabel = "NAME", descriptionKey = "environment")
+  @Matches(regex = Environments.NAME, expected = Environments.EXPECTED)
+  Optional<String> environment = Optional.empty();
 
   @Option(names = "--rebalance")
   boolean rebalance;
@@ -45,7 +51,7 @@ public final class ExplainCommand extends SwarmCommand {
     if (rebalance) {
       return leader.get(Paths.REBALANCE, RebalanceAnswer.class).lines();
     }
-    String name = StackChoice.fullName(call, leader, service);
+    String name = StackChoice.fullName(call, leader, service, environment);
     return leader.get(Paths.EXPLAIN_SERVICE.replace("{id}", name), ServiceAnswer.class).lines();
   }
 }

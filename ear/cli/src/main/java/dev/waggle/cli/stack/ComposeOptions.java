@@ -6,6 +6,7 @@ import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.WrittenBind;
+import dev.waggle.model.values.Environments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,10 @@ class ComposeOptions {
       names = {"-c", "-f", "--file", "--compose-file"},
       paramLabel = "FILE")
   List<String> files = new ArrayList<>();
+
+  @Option(names = "--env", paramLabel = "NAME", descriptionKey = "environment")
+  @Matches(regex = Environments.NAME, expected = Environments.EXPECTED)
+  Optional<String> environment = Optional.empty();
 
   @Option(names = "--env-file", paramLabel = "FILE")
   List<String> envFiles = new ArrayList<>();

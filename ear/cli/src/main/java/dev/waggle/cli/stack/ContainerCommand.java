@@ -1,7 +1,9 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.values.Environments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,10 +33,8 @@ public abstract class ContainerCommand extends StackCommand {
   @Option(names = {"-d", "--detach"})
   boolean detach;
 
-  @Option(
-      names = {"-e", "--env"},
-      paramLabel = "NAME[=VALUE]")
-  List<String> env = new ArrayList<>();
+  @Option(names = "-e", paramLabel = "NAME[=VALUE]", descriptionKey = "variable")
+  private List<String> env = new ArrayList<>();
 
   @Option(
       names = {"-u", "--user"},
@@ -48,6 +48,21 @@ public abstract class ContainerCommand extends StackCommand {
 
   public List<String> command() {
     return words.stream().skip(words.indexOf("--") == 0 ? 1 : 0).toList();
+  }
+
+  /** As in Docker, {@code --env} sets a variable, too. Call this before the stack is chosen. */
+  List<String> takeVariables(Invocation call) {
+    List<String> variables = new ArrayList<>(stack.env);
+    stack.env.removeIf(word -> !word.matches(Environments.NAME));
+    variables.removeAll(stack.env);
+    for (String word : stack.env) {
+      Failure.require(
+          !call.caller().environment().containsKey(word),
+          "--env %1$s may mean the shell's variable or an environment: write -e %1$s, or unset it"
+              .formatted(word));
+    }
+    variables.addAll(env);
+    return variables;
   }
 
   Service service(Invocation call, StackApi api) {

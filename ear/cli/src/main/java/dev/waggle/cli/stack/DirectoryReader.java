@@ -11,6 +11,7 @@ import dev.waggle.model.stack.DirectoryArchive.Kind;
 import dev.waggle.model.stack.DirectoryUse;
 import dev.waggle.model.stack.DirectoryUse.Code;
 import dev.waggle.model.stack.DirectoryUse.Role;
+import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.WrittenBind;
 import dev.waggle.node.host.BootId;
 import java.io.IOException;
@@ -49,6 +50,7 @@ final class DirectoryReader {
 
   private final Path project;
   private final Path root;
+  private final Environment environment;
   private final DirectoryUse use;
   private final DirectoryArchive archive;
   private final List<String> privateFiles = new ArrayList<>();
@@ -58,6 +60,7 @@ final class DirectoryReader {
     this.project = project.onDisk(".");
     root = Target.realPath(project.onDisk(path));
     this.use = use;
+    environment = project.environment;
     archive = new DirectoryArchive(path, new TreeMap<>());
   }
 
@@ -167,7 +170,15 @@ final class DirectoryReader {
       require(
           archive.canAdd(name) && root.resolve(name).equals(file),
           "has a name that is too long or not UTF-8: " + name);
-      Entry entry = entry(file, name);
+      String path = ProjectPaths.resolve(archive.path(), name);
+      Path source =
+          environment.file(path).equals(path) || Files.isDirectory(file)
+              ? file
+              : project.resolve(environment.file(path));
+      if (!source.equals(file) && !Files.exists(source)) {
+        continue; // production's env file or secret, and the environment has none
+      }
+      Entry entry = entry(source, name);
       bytesLeft -= entry.bytes().size();
       require(bytesLeft >= 0, "has more than " + Words.bytes(DirectoryArchive.MAX_BYTES));
       archive.entries().put(name, entry);

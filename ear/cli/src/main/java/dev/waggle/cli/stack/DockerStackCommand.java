@@ -87,7 +87,7 @@ public abstract class DockerStackCommand extends StackCommand {
 
     @Override
     List<String> stacks(Invocation call, StackApi api) {
-      return List.of(stack.name(call, name));
+      return List.of(stack.name(call, api, name));
     }
   }
 
@@ -109,7 +109,10 @@ public abstract class DockerStackCommand extends StackCommand {
     @Override
     List<String> stacks(Invocation call, StackApi api) {
       if (name.filter(word -> word.matches(PATH_SAFE) && api.status(word).isEmpty()).isPresent()) {
-        Optional<String> own = stack.stack.or(() -> StackChoice.ofProject(call));
+        Optional<String> own =
+            stack.environment().isPresent()
+                ? Optional.of(stack.name(call, api))
+                : stack.stack.or(() -> StackChoice.ofProject(call));
         service =
             own.map(one -> one + "_" + name.get())
                 .filter(full -> StackChoice.exists(api.connection(), full));

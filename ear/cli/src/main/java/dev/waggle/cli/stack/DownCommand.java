@@ -43,7 +43,7 @@ public final class DownCommand extends StackCommand.WithTimeout {
   @Override
   int run(Invocation call, StackApi api) {
     Terminal terminal = call.terminal();
-    String name = stack.name(call);
+    String name = stack.name(call, api);
     api.call("GET", Paths.SETTINGS, ""); // fails at Docker's own swarm, whose stacks are not meant
     List<Service> services = api.servicesOf(name);
     Optional<StackVolumes> doomed =

@@ -34,7 +34,7 @@ public final class ExecCommand extends ContainerCommand {
                 "--tty=" + hasTty(call),
                 "--detach=" + detach,
                 "--privileged=" + privileged));
-    env.forEach(entry -> docker.add("--env=" + entry));
+    takeVariables(call).forEach(entry -> docker.add("--env=" + entry));
     user.ifPresent(name -> docker.add("--user=" + name));
     workdir.ifPresent(dir -> docker.add("--workdir=" + dir));
     Service found = service(call, api);

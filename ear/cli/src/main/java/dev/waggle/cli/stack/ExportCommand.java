@@ -18,7 +18,7 @@ public final class ExportCommand extends StackCommand {
 
   @Override
   int run(Invocation call, StackApi api) {
-    call.terminal().printDocument(api.get(choice.name(call, name), "export"));
+    call.terminal().printDocument(api.get(choice.name(call, api, name), "export"));
     return Exit.DONE;
   }
 }

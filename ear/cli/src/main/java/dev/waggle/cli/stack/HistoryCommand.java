@@ -34,7 +34,7 @@ public final class HistoryCommand extends StackCommand {
 
   @Override
   int run(Invocation call, StackApi api) {
-    String stack = choice.name(call, name);
+    String stack = choice.name(call, api, name);
     Terminal terminal = call.terminal();
     String json = api.get(stack, changes && format.equals("json") ? CHANGES : "revisions");
     if (format.equals("json")) {

@@ -44,13 +44,13 @@ record KeptValues(KeptNames names, List<Input> inputs) {
    * build, does not learn of an input that cannot be read here, and cannot tell why a file has no
    * service.
    */
-  LoadedStack excuse(LoadedStack loaded) {
+  LoadedStack excuse(LoadedStack loaded, Environment environment) {
     String advice = ". If it has a kept variable, set that in this command's environment";
     List<Note> errors =
         Stream.concat(
                 loaded.missing().stream()
                     .filter(input -> !input.name().contains(MARK))
-                    .map(KeptValues::neverDeployed),
+                    .map(input -> neverDeployed(input, environment)),
                 loaded.notes().stream()
                     .filter(
                         note -> note.isError() && note.key().matches("services\\..*\\.build\\..*"))
@@ -61,13 +61,13 @@ record KeptValues(KeptNames names, List<Input> inputs) {
         : loaded.withNotes(errors);
   }
 
-  private static Note neverDeployed(Input input) {
+  private static Note neverDeployed(Input input, Environment environment) {
+    String name = input.kind() == Input.Kind.FILE ? environment.file(input.name()) : input.name();
     String text =
         input.kind() == Input.Kind.FILE
             ? "the file %s cannot be sent from here, and the stack does not have it: provide it, or deploy once from where it is"
             : "the variable %s is not set here, and the stack has no value for it: set it here, or with \"waggle stack env set\"";
-    return Note.info("")
-        .withMessage(Note.Level.ERROR, text.formatted(Printable.line(input.name())));
+    return Note.info("").withMessage(Note.Level.ERROR, text.formatted(Printable.line(name)));
   }
 
   /** A build runs here, and has only what is here. */

@@ -98,7 +98,7 @@ public final class LogsCommand extends StackCommand {
   }
 
   private void search(Invocation call, StackApi api, LogSearch.Lines wanted) {
-    String name = stack.name(call);
+    String name = stack.name(call, api);
     FoundLines found = new FoundLines(api, name, names);
     String query = SearchOptions.query(wanted) + "&tail=" + tail;
     Consumer<String> warn = call.terminal()::printWarning;

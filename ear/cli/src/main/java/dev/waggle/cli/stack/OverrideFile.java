@@ -5,16 +5,18 @@ import dev.waggle.cli.local.Git;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.values.Environments;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An override file that git ignores is for one machine, unless somebody has said otherwise. */
-record OverrideFile(Git git, KeptNames names) {
-  /** The stack's file, if this checkout lacks it and has not deleted it. */
-  Optional<Input> toKeep() {
-    return names
-        .override()
+record OverrideFile(Git git, KeptNames names, String environment) {
+  /** The stack's files that this checkout lacks and has not deleted. */
+  Stream<Input> toKeep() {
+    return names.overrides().stream()
         .filter(name -> !exists(name))
         // What ignores it on a laptop may not be part of the repository.
         .filter(name -> isIgnored(name) || (names.compose().contains(name) && !hasHistory(name)))
@@ -23,15 +25,30 @@ record OverrideFile(Git git, KeptNames names) {
 
   /** For a deploy that leaves the choice of files to the loader. */
   void refuseIfUnasked() {
-    String found = firstExisting(StackSource.OVERRIDE_FILES).orElse(null);
-    if (found != null && !names.override().equals(Optional.of(found)) && isIgnored(found)) {
+    List<String> found =
+        Stream.of(StackSource.OVERRIDE_FILES, Environments.composeFiles(environment))
+            .flatMap(files -> firstExisting(files).stream())
+            .toList();
+    List<String> unasked =
+        found.stream()
+            .filter(name -> !names.overrides().contains(name) && isIgnored(name))
+            .toList();
+    if (!unasked.isEmpty()) {
+      // The developer's override file comes first, and is left out alone.
+      String ignored = unasked.getFirst();
       throw new Failure(
-          "git ignores %2$s, so it may be meant only for this machine. Add \"-c %1$s\" to leave it out, or \"-c %1$s -c %2$s\" to deploy it. Later deploys keep that choice"
+          "git ignores %s, so it may be meant only for this machine. Add \"%s\" to leave it out, or \"%s\" to deploy it. Later deploys keep that choice"
               .formatted(
-                  firstExisting(StackSource.DEFAULT_FILES)
-                      .orElse(StackSource.DEFAULT_FILES.getFirst()),
-                  found));
+                  ignored,
+                  options(found.stream().filter(name -> !name.equals(ignored))),
+                  options(found.stream())));
     }
+  }
+
+  private String options(Stream<String> overrides) {
+    String main =
+        firstExisting(StackSource.DEFAULT_FILES).orElse(StackSource.DEFAULT_FILES.getFirst());
+    return Stream.concat(Stream.of(main), overrides).collect(Collectors.joining(" -c ", "-c ", ""));
   }
 
   private Optional<String> firstExisting(List<String> files) {

@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.image.BuildLeaks;
 import dev.waggle.cli.image.ImageBuilder;
@@ -38,6 +39,13 @@ final class PlanOptions extends ComposeOptions {
   @Option(names = "--empty", paramLabel = "NAME")
   List<String> empty = new ArrayList<>();
 
+  @Option(names = "--images-from", paramLabel = "STACK")
+  @Matches(regex = StackCommand.NAME, expected = "a name from \"waggle stack ls\"")
+  Optional<String> imagesFrom = Optional.empty();
+
+  @Option(names = "--share-secrets")
+  boolean shareSecrets;
+
   @Option(names = "--prune")
   boolean prune;
 
@@ -61,6 +69,10 @@ final class PlanOptions extends ComposeOptions {
     Failure.require(
         Stream.of(build, builds.noBuild, builds.fromRegistry).filter(set -> set).count() < 2,
         "use only one of --build, --no-build and --from-registry");
+    Failure.require(
+        imagesFrom.isEmpty() || !(build || builds.fromRegistry),
+        "--images-from gives the images: leave out --build and --from-registry");
+    builds.noBuild |= imagesFrom.isPresent();
     return new Project(this, call.caller(), call.terminal().in());
   }
 
@@ -74,8 +86,9 @@ final class PlanOptions extends ComposeOptions {
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
     StackDefaults defaults = api.defaults(stack);
+    defaults.kept().ifPresent(kept -> project.environment.prepare(stack, kept, api));
     if (serviceToRun.isEmpty()) {
-      keep(project, defaults, chosen, keep || !empty.isEmpty());
+      keep(project, defaults, chosen, keep || !empty.isEmpty() || imagesFrom.isPresent());
     }
     project.refuseUnaskedOverride();
     project.alsoBuild(service ->
@@ -92,6 +105,7 @@ final class PlanOptions extends ComposeOptions {
       report(loaded, terminal);
     }
 
+    project.environment.refuseBinds(loaded);
     if (build && !loaded.unbuilt().isEmpty()) {
       throw new Failure(
           "cannot build the stored image "
@@ -113,6 +127,10 @@ final class PlanOptions extends ComposeOptions {
             .withSet(
                 Optional.of(empty.stream().map(one -> Assignment.set(one, "")).toList())
                     .filter(set -> !set.isEmpty()))
+            .withImagesFrom(imagesFrom)
+            // A leader of 0.6 asks for no consent, and does not know the field.
+            .withShareSecrets(
+                shareSecrets && defaults.kept().isPresent() ? Optional.of(true) : Optional.empty())
             .withPrune(prune)
             .withRegistryAuth(logins.map(all -> all.of(registries)))
             .withStrict(strict)
@@ -154,7 +172,7 @@ final class PlanOptions extends ComposeOptions {
   static void keep(Project project, StackDefaults defaults, Dialect dialect, boolean isRequired) {
     if (defaults.kept().isPresent()) {
       project.keep(defaults.kept().get(), dialect);
-    } else if (isRequired) {
+    } else if (isRequired || !project.environment().isEmpty()) {
       throw new Failure(
           "the leader runs Waggle 0.6, which stores no values: upgrade the managers, or use the client of 0.6 until then");
     }

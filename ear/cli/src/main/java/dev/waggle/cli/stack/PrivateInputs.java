@@ -50,6 +50,7 @@ record PrivateInputs(Project project, Caller caller, Set<String> read) implement
   private Set<Path> paths(Set<String> names) {
     return names.stream()
         .filter(name -> name.indexOf(0) < 0)
+        .flatMap(name -> Stream.of(name, name.replaceFirst("\\." + environment() + "$", "")))
         .flatMap(
             name -> Stream.of(project.onDisk(name), project.directory().resolve(name).normalize()))
         .map(file -> Target.realPath(file.resolveSibling(".")).resolve(file.getFileName()))
@@ -69,6 +70,11 @@ record PrivateInputs(Project project, Caller caller, Set<String> read) implement
   @Override
   public Optional<String> variable(String name) {
     return Optional.ofNullable(caller.environment().get(name));
+  }
+
+  @Override
+  public String environment() {
+    return project.environment();
   }
 
   @Override

@@ -65,6 +65,7 @@ final class Project implements Sources {
   private Optional<OverrideFile> unchosen = Optional.empty();
 
   final CheckoutRecords records;
+  final Environment environment;
 
   Project(ComposeOptions options, Caller caller, InputStream in) {
     this.caller = caller;
@@ -94,6 +95,7 @@ final class Project implements Sources {
             Map.of());
     chosen = request;
     records = new CheckoutRecords(caller, directory);
+    environment = new Environment(options.environment.orElse(""), this, caller);
   }
 
   private Path resolve(String word) {
@@ -138,7 +140,7 @@ final class Project implements Sources {
   void keep(KeptNames names, Dialect dialect) {
     request =
         request.withEnvFiles(request.envFiles().isEmpty() ? names.envFiles() : request.envFiles());
-    OverrideFile override = new OverrideFile(new Git(caller, directory), names);
+    OverrideFile override = new OverrideFile(new Git(caller, directory), names, environment.name);
     Set<String> defined = ComposeLoader.fileVariables(dialect, request, this).keySet();
     Predicate<String> isSet = name -> defined.contains(name) || caller.setting(name).isPresent();
     if (request.compose().isEmpty() && !isSet.test("COMPOSE_FILE")) {
@@ -153,6 +155,7 @@ final class Project implements Sources {
       request = request.withProfiles(names.profiles());
     }
 
+    environment.findValueFiles(dialect);
     Predicate<Input> isLacking =
         input ->
             input.kind() == Input.Kind.FILE
@@ -163,8 +166,7 @@ final class Project implements Sources {
     KeptValues values =
         new KeptValues(
             names,
-            Stream.concat(names.inputs().stream().filter(isLacking), override.toKeep().stream())
-                .toList());
+            Stream.concat(names.inputs().stream().filter(isLacking), override.toKeep()).toList());
     kept = Optional.of(values);
     // New relative binds belong beside the others, not into a bare checkout's path.
     if (isJob() || values.inputs().stream().anyMatch(input -> input.kind() == Input.Kind.FILE)) {
@@ -190,11 +192,26 @@ final class Project implements Sources {
     return kept.map(values ->
         new Checkout(
             isJob() ? Optional.empty() : records.read(values.names().id()),
-            List.copyOf(
-                new Git(caller, directory)
-                    .committed(valueFiles.stream().filter(files::containsKey).toList())),
+            committed(),
             isJob(),
-            ""));
+            environment.name));
+  }
+
+  private List<String> committed() {
+    List<String> sent = valueFiles.stream().filter(files::containsKey).toList();
+    Set<String> clean =
+        new Git(caller, directory).committed(sent.stream().map(environment::file).toList());
+    return sent.stream().filter(path -> clean.contains(environment.file(path))).toList();
+  }
+
+  @Override
+  public String environment() {
+    return environment.name;
+  }
+
+  @Override
+  public boolean isRequired(String variable) {
+    return environment.isRequired(variable);
   }
 
   @Override
@@ -229,22 +246,25 @@ final class Project implements Sources {
   }
 
   LoadedStack load(Optional<String> name, Dialect dialect) {
+    environment.findValueFiles(dialect);
     files.clear();
     variables.clear();
     return excuse(ComposeLoader.load(name, dialect, request, this));
   }
 
   LoadedStack load(String name, Dialect dialect, int rules) {
+    environment.findValueFiles(dialect);
     files.clear();
     variables.clear();
     return excuse(ComposeLoader.load(name, dialect, request, this, Set.of(), rules));
   }
 
   private LoadedStack excuse(LoadedStack loaded) {
-    return kept().map(values -> values.excuse(loaded)).orElse(loaded);
+    return kept().map(values -> values.excuse(loaded, environment)).orElse(loaded);
   }
 
   ComposeLoader.Rendered render(Optional<String> name, Dialect dialect) {
+    environment.findValueFiles(dialect);
     return ComposeLoader.config(name, dialect, request, this);
   }
 
@@ -254,6 +274,8 @@ final class Project implements Sources {
     for (Input input : kept.map(values -> values.names().inputs()).orElse(List.of())) {
       if (input.kind() == Input.Kind.VARIABLE) {
         variable(input.name());
+      } else if (files.containsKey(input.name())) {
+        valueFiles.add(input.name());
       } else if (ProjectPaths.isInside(input.name()) && !isOutside(input.name())) {
         readValue(input.name(), SpecValidator.CONFIG_LIMIT, FileRole.SECRET);
       }
@@ -288,7 +310,7 @@ final class Project implements Sources {
   }
 
   Path onDisk(String path) {
-    return directory.resolve(path).normalize();
+    return directory.resolve(environment.file(path)).normalize();
   }
 
   @Override
@@ -325,21 +347,32 @@ final class Project implements Sources {
   @Override
   public Entry readValue(String path, int maxBytes, FileRole role) {
     valueFiles.add(path);
+    if (environment.addValueFile(path)) {
+      files.remove(path);
+    }
     return read(path, maxBytes);
   }
 
   private Entry readDisk(String path, int bytes) {
     try {
+      return readFile(onDisk(path), bytes);
+    } catch (InvalidPathException _) {
+      return Absent.UNREADABLE;
+    }
+  }
+
+  static Entry readFile(Path file, int bytes) {
+    try {
       // Opening a FIFO would block.
-      if (!Files.readAttributes(onDisk(path), BasicFileAttributes.class).isRegularFile()) {
+      if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
         return Absent.NO_FILE;
       }
-      try (InputStream in = Files.newInputStream(onDisk(path))) {
+      try (InputStream in = Files.newInputStream(file)) {
         return new Content(Payload.owning(in.readNBytes(bytes)));
       }
     } catch (NoSuchFileException _) {
       return Absent.MISSING;
-    } catch (IOException | InvalidPathException _) {
+    } catch (IOException _) {
       return Absent.UNREADABLE;
     }
   }

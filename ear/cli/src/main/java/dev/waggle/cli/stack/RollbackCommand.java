@@ -29,7 +29,7 @@ public final class RollbackCommand extends StackCommand.WithLogins {
     boolean isRevision =
         revision.isEmpty()
             && name.filter(word -> word.matches(NUMBER) && api.status(word).isEmpty()).isPresent();
-    String stack = choice.name(call, isRevision ? Optional.empty() : name);
+    String stack = choice.name(call, api, isRevision ? Optional.empty() : name);
     return new Deployment(stack, rollout, api, call.terminal(), registryAuth.logins(call))
         .rollBack((isRevision ? name : revision).map(Long::valueOf));
   }

@@ -32,7 +32,7 @@ public final class RunCommand extends ContainerCommand {
   int run(Invocation call, StackApi api) {
     List<String> program = entrypoint.map(RunCommand::split).orElse(List.of());
     List<String> variables =
-        env.stream()
+        takeVariables(call).stream()
             .flatMap(entry ->
                 entry.contains("=")
                     ? Stream.of(entry)

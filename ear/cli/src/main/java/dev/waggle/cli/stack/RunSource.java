@@ -48,7 +48,7 @@ final class RunSource {
 
   /** If the files are chosen, this builds the service's image. */
   Chosen choose(StackChoice choice, String typed, Invocation call, StackApi api) {
-    String stack = choice.name(call);
+    String stack = choice.name(call, api);
     List<Service> all = choice.services(call, api, List.of());
     List<String> names = List.of(stack + "_" + typed, typed);
     Optional<Service> deployed =

@@ -16,6 +16,7 @@ import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.FileRunRequest;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.StackDefaults;
@@ -154,6 +155,12 @@ final class StackApi {
 
   StackDefaults defaults(String stack) {
     return EngineJson.api().fromJson(get(stack, "defaults"), StackDefaults.class);
+  }
+
+  /** Empty after any failure. */
+  Optional<KeptNames> tryKept(String stack) {
+    return tryGet(path(stack, "kept"))
+        .map(json -> EngineJson.api().fromJson(json, KeptNames.class));
   }
 
   String get(String stack, String route) {

@@ -9,7 +9,9 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.StackName;
+import dev.waggle.model.values.Environments;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -34,6 +36,10 @@ public final class StackChoice {
   @Option(names = "--env-file", paramLabel = "FILE")
   List<String> envFiles = new ArrayList<>();
 
+  /** For run and exec it also has variables, until they take them out. */
+  @Option(names = "--env", paramLabel = "NAME", descriptionKey = "environment")
+  List<String> env = new ArrayList<>();
+
   private Optional<Project> project = Optional.empty();
 
   /** Kept, because it costs a load of the project. */
@@ -52,12 +58,42 @@ public final class StackChoice {
     options.files = files;
     options.envFiles = envFiles;
     options.profiles = profiles;
+    options.environment = environment();
     return new Project(options, call.caller(), call.terminal().in());
   }
 
-  String name(Invocation call) {
-    chosen = chosen.or(() -> stack).or(() -> Optional.of(nameOfProject(call)));
+  Optional<String> environment() {
+    Failure.require(env.size() < 2, "give --env only one environment");
+    Failure.require(
+        env.stream().allMatch(name -> name.matches(Environments.NAME)),
+        "--env needs " + Environments.EXPECTED);
+    return env.stream().findFirst();
+  }
+
+  String name(Invocation call, StackApi api) {
+    if (chosen.isEmpty()) {
+      chosen = Optional.of(checked(stack.orElseGet(() -> nameOfProject(call)), api));
+    }
     return chosen.orElseThrow();
+  }
+
+  /** A name that was copied from {@code .env} must not lead {@code --env} to production. */
+  private String checked(String name, StackApi api) {
+    environment()
+        .filter(given -> !name.endsWith("-" + given))
+        .ifPresent(given -> {
+          KeptNames kept =
+              api.defaults(name)
+                  .kept()
+                  .orElseThrow(() ->
+                      new Failure(
+                          "the leader runs Waggle 0.6, which has no environments: give --stack in place of --env"));
+          kept.mismatch(name, given)
+              .ifPresent(text -> {
+                throw new Failure(text);
+              });
+        });
+    return name;
   }
 
   /** False if {@code --stack} names another stack than the files do. */
@@ -76,8 +112,8 @@ public final class StackChoice {
   }
 
   /** For a command that also takes the name as an argument. */
-  String name(Invocation call, Optional<String> argument) {
-    return argument.orElseGet(() -> name(call));
+  String name(Invocation call, StackApi api, Optional<String> argument) {
+    return argument.map(name -> checked(name, api)).orElseGet(() -> name(call, api));
   }
 
   /** Returns the stack of the project in this directory, if there is one. */
@@ -89,8 +125,20 @@ public final class StackChoice {
     }
   }
 
+  /** Returns the stack of the project's environment. */
+  public static String ofEnvironment(Invocation call, String environment) {
+    StackChoice choice = new StackChoice();
+    choice.env.add(environment);
+    return choice.nameOfProject(call);
+  }
+
   /** Resolves a short name in the project's directory. A service of just that name comes first. */
-  public static String fullName(Invocation call, Connection swarm, String service) {
+  public static String fullName(
+      Invocation call, Connection swarm, String service, Optional<String> environment) {
+    if (environment.isPresent()) {
+      String stack = ofEnvironment(call, environment.get());
+      return stack + "_" + StackName.shortName(stack, service);
+    }
     return ofProject(call)
         .map(stack -> stack + "_" + service)
         .filter(full -> exists(swarm, full) && !exists(swarm, service))
@@ -132,7 +180,7 @@ public final class StackChoice {
 
   /** Returns the services with these short or full names, or all of them for no name. */
   List<Service> services(Invocation call, StackApi api, List<String> names) {
-    String name = name(call);
+    String name = name(call, api);
     if (api.status(name).isEmpty()) {
       throw new Failure(
           "there is no stack %s: deploy it, or give --stack a name from \"waggle stack ls\""

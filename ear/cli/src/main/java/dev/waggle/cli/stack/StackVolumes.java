@@ -39,7 +39,7 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
    */
   static StackVolumes find(
       StackChoice choice, List<Service> services, Invocation call, StackApi api) {
-    String stack = choice.name(call);
+    String stack = choice.name(call, api);
     List<ServiceSpec> declared = choice.declared(call);
     boolean isOwnFile = !declared.isEmpty() && choice.isOfProject(call);
     List<ServiceSpec> specs =

@@ -29,7 +29,7 @@ public abstract class SwitchCommand extends StackCommand.WithTimeout {
     if (endsTasks() && services.stream().anyMatch(SwitchCommand::mayHaveOwnFiles)) {
       call.terminal().printErr(List.of(FILES_ARE_LOST));
     }
-    return run(new Switches(stack.name(call), api, call.terminal()), services);
+    return run(new Switches(stack.name(call, api), api, call.terminal()), services);
   }
 
   boolean endsTasks() {

@@ -3,6 +3,7 @@ package dev.waggle.cli.top;
 import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.SwarmCommand;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.stack.StackChoice;
@@ -10,6 +11,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.usage.UsageAnswer;
 import dev.waggle.model.usage.UsageReport;
+import dev.waggle.model.values.Environments;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,10 @@ import picocli.CommandLine.Option;
 @Command(name = "top")
 public final class TopCommand extends SwarmCommand {
   @Mixin final TopQuery query = new TopQuery();
+
+  @Option(names = "--env", paramLabel = "NAME", descriptionKey = "environment")
+  @Matches(regex = Environments.NAME, expected = Environments.EXPECTED)
+  Optional<String> environment = Optional.empty();
 
   @Option(names = "--json")
   boolean json;
@@ -52,7 +58,11 @@ public final class TopCommand extends SwarmCommand {
             ? Screen.of(call.settings().getOrDefault("stdout", ""))
             : Optional.empty();
     try (Connection connection = target.dockerTarget(call.caller())) {
-      query.service = query.service.map(name -> StackChoice.fullName(call, connection, name));
+      query.service =
+          query.service.map(name -> StackChoice.fullName(call, connection, name, environment));
+      if (query.service.isEmpty()) {
+        environment.ifPresent(name -> query.stacks.add(StackChoice.ofEnvironment(call, name)));
+      }
       show(connection.get(query.path()), terminal, screen);
       // Java ignores SIGPIPE, so only checkError() ends a watch whose pipe was closed.
       while (watch && !terminal.out().checkError() && awaitRefresh.getAsBoolean()) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class OverrideFileTest {
   private static final String OVERRIDE = "compose.override.yaml";
-  private static final String DEPLOYED = "'Override':'" + OVERRIDE + "'";
+  private static final String DEPLOYED = "'Overrides':['" + OVERRIDE + "']";
   private static final String CHOSEN = DEPLOYED + ",'Compose':['compose.yaml','" + OVERRIDE + "']";
   private final Session user;
 

@@ -38,6 +38,7 @@ final class Session {
   final Map<String, String> environment = new HashMap<>();
   final List<String> requests = new CopyOnWriteArrayList<>();
   final List<String> targets = new CopyOnWriteArrayList<>();
+  String stack = "shop";
   String input = "";
   boolean onTerminal;
   Duration pause = Duration.ofMillis(1);
@@ -117,7 +118,7 @@ final class Session {
     String route =
         request
             .split("[ ?]", 3)[1]
-            .replace("/waggle/v1/stacks/shop/", "")
+            .replace("/waggle/v1/stacks/" + stack + "/", "")
             .replaceAll("shop_\\w+-run-[\\w.]+", "JOB");
     if (!route.equals("/version")) {
       targets.add(request.split(" ", 3)[1]);

@@ -1,5 +1,6 @@
 package dev.waggle.compose.convert;
 
+import dev.waggle.model.values.Environments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,8 @@ record BuildSection(Conversion stack, Value service, Value build) {
       Value secret = stack.definition("secrets", use.text("source"), use);
       String id = use.get("target").or(use.get("source")).text();
       if (secret.get("file").isPresent()) {
-        secretFiles.put(id, secret.text("file"));
+        secretFiles.put(
+            id, Environments.file(secret.text("file"), stack.project.reader().environment()));
       } else if (secret.get("environment").isPresent()) {
         secrets.put(id, variable(secret, secret.text("environment")));
       } else if (secret.isPresent()) {

@@ -20,6 +20,10 @@ public interface Inputs {
 
   Optional<String> variable(String name);
 
+  String environment();
+
+  boolean isRequired(String variable);
+
   /** Reads a bind mount's source file, unless it links out of the project. Reports no error. */
   Optional<Payload> bindSource(Node at, String path, int maxBytes);
 

@@ -10,6 +10,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.values.DecodedText;
+import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.FileRole;
 import dev.waggle.model.values.ValueUse;
 import java.util.HashMap;
@@ -81,7 +82,11 @@ final class LoadContext {
             usage
                 .envFiles
                 .computeIfAbsent(path, _ -> new HashMap<>())
-                .computeIfAbsent(raw, _ -> new EnvFile(path, text, raw, budget)));
+                .computeIfAbsent(
+                    raw,
+                    _ ->
+                        new EnvFile(
+                            Environments.file(path, inputs.environment()), text, raw, budget)));
   }
 
   /** Returns an env file's entries, and charges them to the budget. */
@@ -119,6 +124,14 @@ final class LoadContext {
     }
     template.required.forEach((name, message) -> inputs.missingVariable(at, name, message));
     for (String name : template.unset) {
+      if (inputs.isRequired(name)) {
+        inputs.missingVariable(
+            at,
+            name,
+            "it has one without --env. Add it to %s, where it may be empty"
+                .formatted(Environments.file(".env", inputs.environment())));
+        continue;
+      }
       // Warn once per line, because YAML aliases can repeat a line under many keys.
       if (reported.size() <= Notes.MAX_PER_LEVEL
           && reported.add(name + ":" + at.line() + at.file())) {

@@ -53,6 +53,9 @@ public record Project(
     /** Reads a variable from the env files of the project that defines a service or secret. */
     Optional<String> fileVariable(Node owner, String name);
 
+    /** The name that {@code --env} gave, or nothing. */
+    String environment();
+
     /**
      * Reads the source of a bind mount, if it is a file. Reports no error, because a manager cannot
      * distinguish a directory from a file that was not sent.

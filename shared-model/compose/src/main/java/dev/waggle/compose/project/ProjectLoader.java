@@ -14,6 +14,7 @@ import dev.waggle.model.stack.PayloadOrigin;
 import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackName;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.FileRole;
 import dev.waggle.model.values.ValueUse;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 /** Finds a project's files, name and profiles, and builds the {@link Project}. Single-use. */
 public final class ProjectLoader implements Project.Reader {
   private static final int MAX_SERVICES = 200;
+  private static final String BACKUP_KEYS = "backup.env";
 
   private final StackSource request;
   private final LoadContext context;
@@ -70,7 +72,7 @@ public final class ProjectLoader implements Project.Reader {
     }
     root.put("services", root.get("services").orElseGet(() -> Node.at(files.getFirst(), 0)));
     Set<Node> unused = payloadsInUse(root);
-    finishServices(root.get("services").orElseThrow());
+    finishServices(root, root.get("services").orElseThrow());
     if (!context.isDocker()) {
       unused.removeAll(payloadsInUse(root));
       unused.forEach(Node::detach);
@@ -173,6 +175,11 @@ public final class ProjectLoader implements Project.Reader {
     return assembly.variablesOf(owner).fromFiles(name);
   }
 
+  @Override
+  public String environment() {
+    return context.inputs.environment();
+  }
+
   private String normalize(String path) {
     return context.path(NO_POSITION, ".", path);
   }
@@ -210,7 +217,11 @@ public final class ProjectLoader implements Project.Reader {
     }
     String main =
         firstExisting(StackSource.DEFAULT_FILES).orElse(StackSource.DEFAULT_FILES.getFirst());
-    return Stream.concat(Stream.of(main), firstExisting(StackSource.OVERRIDE_FILES).stream())
+    return Stream.of(
+            Optional.of(main),
+            firstExisting(StackSource.OVERRIDE_FILES),
+            firstExisting(Environments.composeFiles(environment())))
+        .flatMap(Optional::stream)
         .toList();
   }
 
@@ -239,16 +250,29 @@ public final class ProjectLoader implements Project.Reader {
   private String defaultName(List<Node> documents, String directory) {
     String path = ProjectPaths.resolve(request.directory().orElse("."), directory);
     List<String> names = new ArrayList<>(List.of(path.substring(path.lastIndexOf('/') + 1)));
+    // Only the environment's own files give a whole name. Any other may be production's.
+    List<String> whole = new ArrayList<>();
     for (Node document : documents) {
+      boolean isOwn = Environments.composeFiles(environment()).contains(document.file());
       document
           .get("name")
           .ifPresent(name ->
-              names.add(context.template(name, key -> variables.get(key, ValueUse.OTHER)).text()));
+              (isOwn ? whole : names)
+                  .add(context.template(name, key -> variables.get(key, ValueUse.OTHER)).text()));
     }
     variables.get(Variables.PROJECT_NAME, ValueUse.OTHER).ifPresent(names::add);
+    String project = lastName(names, "");
+    if (environment().isEmpty() || project.isEmpty()) {
+      return project;
+    }
+    variables.fromFiles(Variables.PROJECT_NAME).ifPresent(whole::add);
+    return lastName(whole, project + "-" + environment());
+  }
+
+  private static String lastName(List<String> names, String otherwise) {
     return names.stream()
         .map(name -> name.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9_-]", ""))
-        .reduce("", (fallback, name) -> name.isEmpty() ? fallback : name);
+        .reduce(otherwise, (fallback, name) -> name.isEmpty() ? fallback : name);
   }
 
   /** The definitions of the secrets and configs that a service names. */
@@ -268,7 +292,34 @@ public final class ProjectLoader implements Project.Reader {
     return used;
   }
 
-  private void finishServices(Node services) {
+  /** An environment needs no backups. Without keys of its own it leaves their jobs out. */
+  private boolean isBackupWithoutKeys(Node root, Node service) {
+    return !environment().isEmpty()
+        && service
+            .get("deploy")
+            .filter(deploy -> Forms.text(deploy, "mode").endsWith("-job"))
+            .isPresent()
+        && Forms.items(service, "secrets").stream()
+            .flatMap(use ->
+                root
+                    .get("secrets")
+                    .flatMap(all -> all.get(use.get("source").orElse(use).text()))
+                    .stream())
+            .flatMap(secret -> secret.get("file").stream())
+            .filter(file -> ("/" + file.text()).endsWith("/" + BACKUP_KEYS))
+            .anyMatch(file ->
+                context
+                    .inputs
+                    .file(
+                        file,
+                        file.text(),
+                        LoadContext.MAX_FILE_BYTES,
+                        Need.OPTIONAL,
+                        FileRole.SECRET)
+                    .isEmpty());
+  }
+
+  private void finishServices(Node root, Node services) {
     Set<String> active =
         new HashSet<>(
             request.profiles().isEmpty()
@@ -292,6 +343,13 @@ public final class ProjectLoader implements Project.Reader {
         enabling.put(
             service.name(),
             Stream.concat(active.stream().sorted(), profiles.stream().map(Node::text)).toList());
+        services.remove(service.name());
+      } else if (isBackupWithoutKeys(root, service)) {
+        context.notes.info(
+            service,
+            "is left out, so this stack has no backups: they need "
+                + Environments.file(BACKUP_KEYS, environment()));
+        inactive.add(service);
         services.remove(service.name());
       }
     }

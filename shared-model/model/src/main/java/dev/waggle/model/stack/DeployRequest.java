@@ -22,6 +22,8 @@ import java.util.Optional;
  *     it is absent, a service with {@code build} keeps the stored image that it runs
  * @param useData the consent to the plan's old or empty data
  * @param set changes of the stack's values that win over the files and variables
+ * @param imagesFrom the stack whose images the services get
+ * @param shareSecrets the consent to give a new stack the secrets of another
  */
 @RecordBuilder
 public record DeployRequest(
@@ -44,7 +46,9 @@ public record DeployRequest(
     Optional<Map<String, String>> images,
     Optional<List<String>> useData,
     Optional<Checkout> checkout,
-    Optional<List<Assignment>> set)
+    Optional<List<Assignment>> set,
+    Optional<String> imagesFrom,
+    Optional<Boolean> shareSecrets)
     implements DeployRequestBuilder.With {
   /**
    * When a tag gets its newest digest. By default always, unless its {@code pull_policy} forbids
@@ -73,6 +77,8 @@ public record DeployRequest(
         Optional.empty(),
         Optional.empty(),
         "",
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

@@ -1,5 +1,6 @@
 package dev.waggle.model.stack;
 
+import dev.waggle.model.values.Environments;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ import java.util.Optional;
  * @param compose the choice of files, as in {@link StackSource}; likewise the next three
  * @param watched the other variables that a client sends if its shell has them: kept lines refer to
  *     them, or have their names
- * @param override the override file that the stack was deployed with
+ * @param overrides the override file and the environment's file that the stack was deployed with
  */
 public record KeptNames(
     long revision,
@@ -23,4 +24,10 @@ public record KeptNames(
     Optional<String> directory,
     List<Input> inputs,
     List<String> watched,
-    Optional<String> override) {}
+    List<String> overrides) {
+  /** Says why a checkout's files of the given environment are not this stack's. */
+  public Optional<String> mismatch(String stack, String given) {
+    return Environments.mismatch(
+        stack, revision > 0 || !id.isEmpty(), environment, envFiles, given);
+  }
+}

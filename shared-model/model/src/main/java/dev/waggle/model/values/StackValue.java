@@ -6,6 +6,7 @@ import dev.waggle.model.spec.Payload;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * One of a stack's values.
@@ -19,12 +20,27 @@ import java.util.List;
 public record StackValue(
     ValueKey key, Payload content, String by, Instant at, boolean byKey, List<String> secrets)
     implements StackValueBuilder.With {
+  private static final Pattern SECRET_NAME =
+      Pattern.compile(
+          "(?i).*(PASS(WORD|WD|PHRASE)?|SECRET|TOKEN|KEY|CREDENTIAL|DSN|SALT|_PW|_PWD)S?(_(?!FILE$|PATH$).*)?");
+  private static final Pattern URL_LOGIN = Pattern.compile("://[^/:@\\s]*+:[^/@\\s]++@");
+
   public StackValue {
     secrets = List.copyOf(secrets);
   }
 
   public static Payload content(String template) {
     return Payload.owning(template.getBytes(UTF_8));
+  }
+
+  /** Guesses by the name, or by a password in a URL. */
+  public boolean looksSecret() {
+    return looksSecret(key.name(), template());
+  }
+
+  public static boolean looksSecret(String name, String text) {
+    return !text.matches("(?i)|true|false|on|off|yes|no|\\d{1,4}")
+        && (SECRET_NAME.matcher(name).matches() || URL_LOGIN.matcher(text).find());
   }
 
   public String template() {

@@ -37,9 +37,11 @@ public final class ValueSheet {
   private final Map<String, EnvLayout> layouts;
   private final Map<String, Map<String, String>> committed;
   private final SequencedSet<String> replaced;
+  private String environment;
 
   public ValueSheet(StackValues base) {
     this.base = base;
+    environment = base.environment();
     base.values().forEach(value -> values.put(value.key(), value));
     base.pending().forEach(value -> pending.put(value.key(), value));
     layouts = new TreeMap<>(base.layouts());
@@ -49,6 +51,14 @@ public final class ValueSheet {
 
   public StackValues base() {
     return base;
+  }
+
+  public String environment() {
+    return environment;
+  }
+
+  public void setEnvironment(String name) {
+    environment = name;
   }
 
   public List<StackValue> all() {
@@ -229,6 +239,7 @@ public final class ValueSheet {
     Map<String, EnvLayout> rendered = new TreeMap<>(layouts);
     rendered.replaceAll((path, layout) -> new EnvLayout(layout.role(), render(path, layout)));
     return base.withValues(all())
+        .withEnvironment(environment)
         .withLayouts(rendered)
         .withPending(List.copyOf(pending.values()))
         .withReplaced(List.copyOf(replaced))

@@ -14,8 +14,10 @@ import dev.waggle.manager.core.commands.data.deploy.StackData;
 import dev.waggle.manager.core.commands.stack.FailedLookups;
 import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.ImagePins;
+import dev.waggle.manager.core.commands.stack.ImagesFrom;
 import dev.waggle.manager.core.commands.stack.InterfaceNames;
 import dev.waggle.manager.core.commands.stack.LoopbackPorts;
+import dev.waggle.manager.core.commands.stack.SecondStack;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.commands.stack.desired.SentLogins;
@@ -52,6 +54,7 @@ import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.WrittenBind;
 import dev.waggle.model.validation.ImageReference;
+import dev.waggle.model.values.Assignment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,12 +81,43 @@ public record StackFiles(
    */
   static StackFiles load(Stack stack, DeployRequest sent, boolean isKey, boolean storesChoice) {
     DeployRequest request = isKey ? forKey(stack, sent) : sent;
+    ImagesFrom from = ImagesFrom.of(stack, request, isKey).orElse(null);
+    if (from == null) {
+      return loadAsGiven(stack, request, isKey, storesChoice);
+    }
+    // Only a load tells which variables name images.
+    request = from.withImages(request);
+    List<Assignment> set =
+        new ArrayList<>(
+            from.variables(
+                request, loadAsGiven(stack, request, isKey, storesChoice).loaded.uses()));
+    set.addAll(request.set().orElse(List.of()));
+    StackFiles files =
+        loadAsGiven(
+            stack,
+            set.isEmpty() ? request : request.withSet(Optional.of(set)),
+            isKey,
+            storesChoice);
+    LoadedStack loaded = files.loaded;
+    List<Note> notes =
+        Stream.concat(loaded.notes().stream(), from.notes(loaded.specs(), loaded.places()).stream())
+            .toList();
+    return new StackFiles(
+        stack,
+        files.request,
+        loaded.withNotes(notes).withSpecs(from.pin(loaded.specs())),
+        files.values);
+  }
+
+  private static StackFiles loadAsGiven(
+      Stack stack, DeployRequest request, boolean isKey, boolean storesChoice) {
     if (stack.newest().filter(newest -> newest.memory().isEmpty()).isPresent()) {
       // A read may overtake a new leader's first transaction, and binds would lose their base.
       throw new RejectedException(
           Rejection.unavailable("the swarm's state is being upgraded: try again"));
     }
-    ValueMerge merge = new ValueMerge(stack, request, isKey);
+    String environment = SecondStack.environment(stack, request, isKey);
+    ValueMerge merge = new ValueMerge(stack, request, isKey, environment);
     if (storesChoice) {
       merge.choose();
     }
@@ -95,17 +129,25 @@ public record StackFiles(
             dialect,
             merge.source(),
             new ValueSources(
-                merge::plainFile, merge::valueFile, merge::variable, builtImages(stack, request)),
+                merge::plainFile,
+                merge::valueFile,
+                merge::variable,
+                builtImages(stack, request),
+                environment),
             stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of(),
             rules);
     MergedValues values = merge.finish(loaded.uses(), loaded.supplies());
+    List<Note> notes = new ArrayList<>(values.notes());
+    notes.addAll(loaded.notes());
     if (isKey) {
       new KeyValues(stack, values.uses()).checkRequest(values);
+    } else if (storesChoice) {
+      SecondStack.refusal(stack, request, loaded.kept(), values).ifPresent(notes::add);
     }
     return new StackFiles(
         stack,
         request.withDialect(Optional.of(dialect)).withRules(Optional.of(rules)),
-        loaded.withNotes(Stream.concat(values.notes().stream(), loaded.notes().stream()).toList()),
+        loaded.withNotes(notes),
         values);
   }
 

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.rest.stack;
 
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.manager.adapter.rest.stack.StacksResource.PlannedStack;
+import dev.waggle.manager.core.commands.stack.SecondStack;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.commands.stackkey.KeyValues;
 import dev.waggle.manager.core.commands.stackvalues.KeptInputs;
@@ -62,7 +63,13 @@ public record ValueChange(
           Optional.of(files),
           files.refusal().isPresent() ? Optional.empty() : affected(stack, origin.get(), files));
     }
-    MergedValues values = new ValueMerge(stack, deploy, writes.isKey()).withoutFiles();
+    MergedValues values =
+        new ValueMerge(
+                stack,
+                deploy,
+                writes.isKey(),
+                SecondStack.environment(stack, deploy, writes.isKey()))
+            .withoutFiles();
     if (writes.isKey()) {
       new KeyValues(stack, values.uses()).checkRequest(values);
     }
@@ -81,7 +88,10 @@ public record ValueChange(
         .withCheckout(
             request
                 .checkout()
-                .map(one -> new Checkout(Optional.empty(), List.of(), true, one.environment())))
+                // It sends no files, so --stack will do for a stack that has an environment.
+                .map(one ->
+                    one.environment().isEmpty() ? stack.values().environment() : one.environment())
+                .map(environment -> new Checkout(Optional.empty(), List.of(), true, environment)))
         .withResolveImage(Optional.of(DeployRequest.ResolveImage.CHANGED))
         .withCheck(request.check())
         .withMessage(request.message())

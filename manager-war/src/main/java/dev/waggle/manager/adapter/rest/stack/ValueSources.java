@@ -27,7 +27,8 @@ record ValueSources(
     Function<String, Optional<Payload>> plain,
     BiFunction<String, FileRole, Optional<Payload>> values,
     Function<String, Optional<String>> variables,
-    BuiltImages images)
+    BuiltImages images,
+    String environment)
     implements Sources {
   @Override
   public Entry read(String path, int maxBytes) {
@@ -69,7 +70,8 @@ record ValueSources(
             plain,
             (path, _) -> sheet.file(path).or(() -> plain.apply(path)),
             name -> sheet.get(ValueKey.shell(name)).map(StackValue::literal),
-            BuiltImages.onManager(Optional.empty(), revision.content().services())),
+            BuiltImages.onManager(Optional.empty(), revision.content().services()),
+            sheet.environment()),
         dialect == Dialect.COMPOSE ? memory.directories().keySet() : Set.of(),
         memory.rules());
   }

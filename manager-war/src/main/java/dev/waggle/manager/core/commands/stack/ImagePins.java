@@ -176,7 +176,7 @@ public record ImagePins(
         .findFirst();
   }
 
-  private static ServiceSpec withImageOf(ServiceSpec spec, ServiceSpec deployed) {
+  static ServiceSpec withImageOf(ServiceSpec spec, ServiceSpec deployed) {
     return withDigest(
         spec,
         deployed.imageOrEmpty(),

@@ -14,6 +14,7 @@ import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.values.DecodedText;
 import dev.waggle.model.values.EnvText;
+import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.RevisedValue;
 import dev.waggle.model.values.StackValue;
 import dev.waggle.model.values.ValueKey;
@@ -86,7 +87,7 @@ public final class KeptInputs {
         stack.directory(),
         List.copyOf(inputs),
         List.copyOf(watched),
-        override(stack));
+        overrides(stack));
   }
 
   private static KeptSource deployed(Stack stack) {
@@ -97,17 +98,20 @@ public final class KeptInputs {
         .orElse(KeptSource.NONE);
   }
 
-  private static Optional<String> override(Stack stack) {
+  private static List<String> overrides(Stack stack) {
+    List<String> own = Environments.composeFiles(stack.values().environment());
     return deployed(stack).chosenFiles().stream()
         .skip(1)
-        .filter(StackSource.OVERRIDE_FILES::contains)
-        .findFirst();
+        .filter(file -> StackSource.OVERRIDE_FILES.contains(file) || own.contains(file))
+        .toList();
   }
 
-  /** The deployed override file, which is the one Compose file that git may ignore. */
+  /** A deployed override file. No other Compose file may be ignored by git. */
   static Optional<Payload> overrideFile(Stack stack, DeployRequest request, String path) {
     Optional<Payload> file =
-        override(stack).filter(path::equals).map(deployed(stack).composeTexts()::get);
+        Optional.of(path)
+            .filter(overrides(stack)::contains)
+            .map(deployed(stack).composeTexts()::get);
     boolean hasBuilt = !request.images().orElse(Map.of()).isEmpty();
     if (hasBuilt
         && file.filter(text -> BUILD_KEY.matcher(DecodedText.of(text).text()).find()).isPresent()) {

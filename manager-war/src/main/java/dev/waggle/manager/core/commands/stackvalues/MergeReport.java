@@ -8,6 +8,7 @@ import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.values.EnvText;
+import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.RevisedValue;
 import dev.waggle.model.values.StackValue;
 import dev.waggle.model.values.ValueKey;
@@ -194,10 +195,11 @@ final class MergeReport {
         .orElse(theirs.isPresent() ? "the stack has another value" : "the stack no longer has it");
   }
 
-  private static String place(ValueKey key) {
+  private String place(ValueKey key) {
+    String file = Environments.file(key.file(), sheet.environment());
     return key.isWholeFile()
-        ? key.file()
-        : key.name() + (key.isShell() ? " of the shell" : " in " + key.file());
+        ? file
+        : key.name() + (key.isShell() ? " of the shell" : " in " + file);
   }
 
   /** The short name, unless that would mean several values. */

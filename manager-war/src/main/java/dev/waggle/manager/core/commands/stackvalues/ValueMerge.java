@@ -12,6 +12,7 @@ import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.values.Assignment;
 import dev.waggle.model.values.Checkout;
 import dev.waggle.model.values.EnvText;
+import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.FileRole;
 import dev.waggle.model.values.StackValue;
 import dev.waggle.model.values.ValueKey;
@@ -46,13 +47,14 @@ public final class ValueMerge {
   private final Set<String> asked = new HashSet<>();
   private final Set<ValueKey> ordered = new HashSet<>();
 
-  public ValueMerge(Stack stack, DeployRequest request, boolean isKey) {
+  public ValueMerge(Stack stack, DeployRequest request, boolean isKey, String environment) {
     this.stack = stack;
     this.request = request;
     this.isKey = isKey;
     checkout = request.checkout().orElse(Checkout.UNKNOWN);
     StackValues values = stack.values();
     sheet = new ValueSheet(values);
+    sheet.setEnvironment(environment);
     report = new MergeReport(stack, sheet, request);
     base = isKey ? Map.of() : checkout.digestsFor(values);
     record.putAll(base);
@@ -272,6 +274,7 @@ public final class ValueMerge {
       case KEEP -> mine.ifPresent(_ -> report.behind(key, effective));
       case CONFLICT -> report.conflict(key, effective);
       case TAKE -> {
+        String source = "from " + Environments.file(key.file(), sheet.environment());
         take(key, mine, effective, !isKey);
         // Who deletes her line has said nothing about a variable that a job has set since.
         if (hiding.isPresent()
@@ -279,9 +282,9 @@ public final class ValueMerge {
                 || comparison.hasSetShell()
                 || comparison.base().equals(Optional.of(comparison.effective())))) {
           sheet.put(inShell, Optional.empty());
-          report.given(inShell, "from " + key.file());
+          report.given(inShell, source);
         }
-        report.given(key, "from " + key.file());
+        report.given(key, source);
       }
     }
   }

@@ -31,7 +31,7 @@ class KeptOverrideTest {
     DeployRequest bare =
         deployAndLose(
             "{image: w}", "{user: '33'}", isNamed ? List.of("compose.yaml", OVERRIDE) : List.of());
-    assertThat(KeptInputs.names(checkout.shop.stack()).override()).contains(OVERRIDE);
+    assertThat(KeptInputs.names(checkout.shop.stack()).overrides()).contains(OVERRIDE);
     assertThat(checkout.shop.deploy(bare).plan().orElseThrow().changes()).isEmpty();
 
     checkout.files.put("compose.yaml", "services: {web: {image: w2}}");
@@ -51,7 +51,7 @@ class KeptOverrideTest {
         .contains("33");
 
     checkout.shop.deploy(next.withCompose(List.of("compose.yaml")));
-    assertThat(KeptInputs.names(checkout.shop.stack()).override()).isEmpty();
+    assertThat(KeptInputs.names(checkout.shop.stack()).overrides()).isEmpty();
   }
 
   @Test
