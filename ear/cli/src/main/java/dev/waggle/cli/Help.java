@@ -17,7 +17,8 @@ public final class Help {
   /** All groups and commands. The first topic is empty: the overview. */
   public static List<String> topics() {
     return Waggle.commandsIn("").stream()
-        .flatMap(name -> Stream.of("", name.split(" ", 2)[0], name))
+        .flatMap(
+            name -> Stream.of("", name.split(" ", 2)[0], name.replaceFirst(" \\S+$", ""), name))
         .distinct()
         .toList();
   }

@@ -20,6 +20,8 @@ import dev.waggle.cli.stack.ConfigCommand;
 import dev.waggle.cli.stack.DeployCommand;
 import dev.waggle.cli.stack.DockerStackCommand;
 import dev.waggle.cli.stack.DownCommand;
+import dev.waggle.cli.stack.EnvChange;
+import dev.waggle.cli.stack.EnvCommands;
 import dev.waggle.cli.stack.ExecCommand;
 import dev.waggle.cli.stack.ExportCommand;
 import dev.waggle.cli.stack.HistoryCommand;
@@ -43,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,6 +68,11 @@ public final class Waggle {
           DownCommand.class,
           HistoryCommand.class,
           ExportCommand.class,
+          EnvCommands.Ls.class,
+          EnvCommands.Get.class,
+          EnvChange.Assign.class,
+          EnvChange.Unset.class,
+          EnvCommands.Pull.class,
           LogsCommand.class,
           ExecCommand.class,
           RunCommand.class,
@@ -127,11 +135,17 @@ public final class Waggle {
             : (oneWord + " " + rest.get(1))
                 .replaceFirst("^(stack|site|volume|image) list$", "$1 ls")
                 .replaceFirst("^(stack|volume) remove$", "$1 rm");
-    String name = commands.containsKey(twoWords) ? twoWords : oneWord;
+    String threeWords =
+        rest.size() < 3 ? twoWords : twoWords + " " + rest.get(2).replaceFirst("^list$", "ls");
+    String name =
+        Stream.of(threeWords, twoWords)
+            .filter(typed -> commands.containsKey(typed) || !commandsIn(typed).isEmpty())
+            .findFirst()
+            .orElse(oneWord);
     boolean known = commands.containsKey(name) || !commandsIn(name).isEmpty();
     Failure failure;
     try {
-      if (!commands.containsKey(name)) {
+      if (!commands.containsKey(name) && name.equals(oneWord)) {
         refuseCompose(oneWord.matches("stack|compose") ? rest.subList(1, rest.size()) : rest);
       }
       for (String typed : List.of(twoWords, oneWord)) {
@@ -148,10 +162,10 @@ public final class Waggle {
       if (!commands.containsKey(name)) {
         // An option's value may be a secret.
         throw unknown(
-            (known ? twoWords : oneWord).split("=", 2)[0],
+            (!known ? oneWord : name.equals(oneWord) ? twoWords : threeWords).split("=", 2)[0],
             known ? commandsIn(name) : Help.topics());
       }
-      List<String> arguments = rest.subList(name.equals(oneWord) ? 1 : 2, rest.size());
+      List<String> arguments = rest.subList(name.split(" ", -1).length, rest.size());
       if (name.equals("up") && !arguments.stream().allMatch(word -> word.matches(UP_WORDS))) {
         throw Failure.usage(
             UpCommand.MEANING

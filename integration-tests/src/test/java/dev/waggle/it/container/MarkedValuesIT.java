@@ -103,6 +103,9 @@ class MarkedValuesIT {
         String answer = viewer.send("GET", target, "");
         open.put("viewer " + target, answer);
         statuses.add(answer.substring(9, 12));
+        if (route.getKey().endsWith("/values/content")) {
+          continue; // it exists to give an administrator the values
+        }
         (WITH_SPECS.matcher(route.getKey()).matches() ? forAdministrators : open)
             .put("root " + target, root.send("GET", target, ""));
       }

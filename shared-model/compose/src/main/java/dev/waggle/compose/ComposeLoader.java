@@ -6,6 +6,7 @@ import dev.waggle.compose.convert.Converter.Converted;
 import dev.waggle.compose.project.Project;
 import dev.waggle.compose.project.ProjectLoader;
 import dev.waggle.compose.tree.LoadException;
+import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.compose.tree.YamlText;
 import dev.waggle.model.stack.Dialect;
@@ -72,6 +73,19 @@ public final class ComposeLoader {
             ? ""
             : YamlText.of(Map.of("name", loaded.name()))
                 + YamlText.of(composeLoader.project.orElseThrow().root()));
+  }
+
+  /** Returns the merged files. Each node knows its file, and its text before interpolation. */
+  public static Optional<Node> tree(
+      String name, Dialect dialect, StackSource request, Sources sources) {
+    try {
+      return new ComposeLoader(dialect, request, sources)
+          .loader
+          .load(Optional.of(name))
+          .map(Project::root);
+    } catch (LoadException _) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the variables that the env files define. */

@@ -21,6 +21,11 @@ public final class Tty {
     stty("raw", "-echo", "-iexten");
   }
 
+  public synchronized void hideInput() {
+    saved = Optional.of(stty("-g"));
+    stty("-echo");
+  }
+
   public synchronized void restore() {
     saved.ifPresent(Tty::stty);
     saved = Optional.empty();

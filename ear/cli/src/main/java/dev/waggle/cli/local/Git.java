@@ -48,6 +48,13 @@ public record Git(Caller caller, Path directory, Duration limit) {
     return committed;
   }
 
+  /** Whether the file is untracked in a repository, and not ignored. */
+  public boolean wouldAdd(String path) {
+    return listed(List.of("ls-files", "-z", "--others", "--exclude-standard"), List.of(path))
+        .filter(found -> !found.isEmpty())
+        .isPresent();
+  }
+
   private Optional<Set<String>> listed(List<String> words, Collection<String> paths) {
     // One path outside the repository would fail the command for all.
     List<String> inside = paths.stream().filter(ProjectPaths::isInside).toList();

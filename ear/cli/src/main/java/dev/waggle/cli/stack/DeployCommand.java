@@ -1,6 +1,5 @@
 package dev.waggle.cli.stack;
 
-import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.image.ImageBuilder;
 import dev.waggle.cli.local.DockerLogins;
@@ -24,9 +23,7 @@ public final class DeployCommand extends StackCommand.WithLogins {
 
   @Override
   int run(Invocation call, StackApi api) {
-    Failure.require(
-        !(rollout.detach && rollbackOnFailure),
-        "--rollback-on-failure must follow the rollout: leave out --detach");
+    rollout.requireFollowing(rollbackOnFailure);
     Optional<DockerLogins> logins = registryAuth.logins(call);
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), rollout.quiet)) {
       Project project = options.project(call);

@@ -9,6 +9,7 @@ import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
+import dev.waggle.model.values.ValuesRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -16,8 +17,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Runs a deploy or a rollback: shows the plan, asks for confirmation, applies it and follows the
- * rollout. A plan's check is its checksum: the swarm refuses a write whose check is stale.
+ * Runs a deploy, a rollback or a change of values: shows the plan, asks for confirmation, applies
+ * it and follows the rollout. A plan's check is its checksum: the swarm refuses a write whose check
+ * is stale.
  */
 record Deployment(
     String stack,
@@ -26,6 +28,7 @@ record Deployment(
     Terminal terminal,
     Optional<DockerLogins> logins) {
   private static final int MAX_PLANS = 4;
+  private static final String VALUES = "values";
 
   /** The request is built twice: for the plan, and with a check and a consent for the write. */
   private record Write(
@@ -52,6 +55,32 @@ record Deployment(
             shouldPrompt());
     StackDeployed deployed = applied.deployed();
     deployed.record().ifPresent(record -> records.write(record, terminal));
+    return followOrUndo(applied, rollbackOnFailure);
+  }
+
+  int setValues(ValuesRequest request, boolean rollbackOnFailure) {
+    ValuesRequest withLogins =
+        request.withRegistryAuth(logins.map(all -> all.of(registries("values/plan", request))));
+    Applied applied =
+        write(
+            new Write(
+                "values/plan",
+                VALUES,
+                (check, data) -> withLogins.withCheck(check).withUseData(data),
+                Optional.empty()),
+            options.check,
+            shouldPrompt());
+    if (applied.deployed().changed()) {
+      return followOrUndo(applied, rollbackOnFailure);
+    }
+    if (!options.quiet) {
+      terminal.print("The values are stored. No service changes.");
+    }
+    return Exit.DONE;
+  }
+
+  private int followOrUndo(Applied applied, boolean rollbackOnFailure) {
+    StackDeployed deployed = applied.deployed();
     int exit = follow(applied);
     if (exit == Exit.FAILED && rollbackOnFailure && (deployed.changed() || isDeployUnconverged())) {
       new Deployment(stack, options, api.forRollback(), terminal, logins).undo(deployed.revision());
@@ -104,7 +133,7 @@ record Deployment(
   private Write rollback(Optional<Long> to, Optional<Long> from, String message) {
     RollbackRequest request = new RollbackRequest(to, from, Optional.empty(), message);
     RollbackRequest withLogins =
-        request.withRegistryAuth(logins.map(all -> all.of(registries(request))));
+        request.withRegistryAuth(logins.map(all -> all.of(registries("rollback/plan", request))));
     return new Write(
         "rollback/plan",
         "rollback",
@@ -112,9 +141,9 @@ record Deployment(
         Optional.empty());
   }
 
-  /** Only the swarm knows the images that a rollback returns to. */
-  private List<String> registries(RollbackRequest request) {
-    return PlanAnswer.of(api.plan(stack, "rollback/plan", request)).stack().registries();
+  /** Only the swarm knows the images that a rollback or a value leads to. */
+  private List<String> registries(String planRoute, Object request) {
+    return PlanAnswer.of(api.plan(stack, planRoute, request)).stack().registries();
   }
 
   private boolean shouldPrompt() {
@@ -167,16 +196,16 @@ record Deployment(
           .flatMap(before -> before.change(api))
           .ifPresent(change -> overtaken(change, prompt));
     }
-    if (prompt && !isConfirmed(plan)) {
+    if (prompt && !isConfirmed(plan, write.route().equals(VALUES))) {
       throw new Failure("cancelled: nothing was changed");
     }
     return plan.stack();
   }
 
-  private boolean isConfirmed(PlanAnswer plan) {
+  private boolean isConfirmed(PlanAnswer plan, boolean alwaysAsks) {
     String question = "Apply this plan to " + api.swarm() + "?";
     if (namedData().containsAll(plan.stack().useData())) {
-      return !plan.hasChanges() || terminal.confirm(question);
+      return !(alwaysAsks || plan.hasChanges()) || terminal.confirm(question);
     }
     String names = String.join(",", plan.stack().useData());
     return terminal.ask(question + " To use that data, type " + names + ":").equals(names);

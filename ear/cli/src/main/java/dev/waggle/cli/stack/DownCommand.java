@@ -4,6 +4,7 @@ import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
@@ -18,8 +19,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Stops and removes a stack, and with {@code -v} its volumes and kept logs. It can be repeated at
- * any step.
+ * Stops and removes a stack, and with {@code -v} its volumes, values and kept logs. It can be
+ * repeated at any step.
  */
 @Command(name = "stack down")
 public final class DownCommand extends StackCommand.WithTimeout {
@@ -46,9 +47,12 @@ public final class DownCommand extends StackCommand.WithTimeout {
     String name = stack.name(call, api);
     api.call("GET", Paths.SETTINGS, ""); // fails at Docker's own swarm, whose stacks are not meant
     List<Service> services = api.servicesOf(name);
+    int values = volumes && api.storesValues(name) ? api.values(name).size() : 0;
     Optional<StackVolumes> doomed =
-        volumes ? Optional.of(StackVolumes.find(stack, services, call, api)) : Optional.empty();
-    doomed.ifPresent(found -> found.confirm(terminal, yes));
+        volumes
+            ? Optional.of(StackVolumes.find(stack, services, values > 0, call, api))
+            : Optional.empty();
+    doomed.ifPresent(found -> found.confirm(terminal, values, yes));
     int exit = new Switches(name, api, terminal).stop(services);
     boolean found = false;
     for (String kind : KINDS) {
@@ -58,14 +62,17 @@ public final class DownCommand extends StackCommand.WithTimeout {
         remove(api, terminal, kind, one);
       }
       if (kind.equals("service") && volumes) {
-        api.deleteLogs(name); // after the services, so that no later task keeps its log
+        api.deleteKept(name, "logs"); // after the services, so that no later task keeps its log
         terminal.print("Removed the kept logs.");
       }
       if (kind.equals("service") && exit == Exit.DONE) {
         awaitRuns(api, services);
       }
     }
-    if (!found) {
+    if (values > 0) {
+      api.deleteKept(name, "values");
+      terminal.print("Removed " + Words.count(values, "value") + ".");
+    } else if (!found) {
       terminal.printErr("there is no stack " + name + " to remove");
     }
     return Math.max(exit, doomed.map(all -> all.delete(api, terminal)).orElse(Exit.DONE));

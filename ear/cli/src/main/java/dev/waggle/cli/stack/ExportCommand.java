@@ -5,6 +5,7 @@ import dev.waggle.cli.command.Matches;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "stack export")
@@ -16,9 +17,14 @@ public final class ExportCommand extends StackCommand {
   @Matches(regex = NAME, expected = "a name from \"waggle stack ls\"")
   Optional<String> name = Optional.empty();
 
+  @Option(names = "--values")
+  boolean values;
+
   @Override
   int run(Invocation call, StackApi api) {
-    call.terminal().printDocument(api.get(choice.name(call, api, name), "export"));
+    call.terminal()
+        .printDocument(
+            api.get(choice.name(call, api, name), values ? "export?values=true" : "export"));
     return Exit.DONE;
   }
 }

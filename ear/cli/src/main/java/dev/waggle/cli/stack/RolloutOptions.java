@@ -1,12 +1,13 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Matches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options of both deploy and rollback. */
+/** The options of the commands that start a rollout. */
 final class RolloutOptions {
   @Option(names = "--check", paramLabel = "CHECK")
   Optional<String> check = Optional.empty();
@@ -28,4 +29,10 @@ final class RolloutOptions {
 
   @Option(names = {"-d", "--detach"})
   boolean detach;
+
+  void requireFollowing(boolean rollbackOnFailure) {
+    Failure.require(
+        !(detach && rollbackOnFailure),
+        "--rollback-on-failure must follow the rollout: leave out --detach");
+  }
 }

@@ -22,6 +22,9 @@ import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.values.ValueContents;
+import dev.waggle.model.values.ValueRow;
+import dev.waggle.model.values.ValueSheet;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
@@ -163,6 +166,19 @@ final class StackApi {
         .map(json -> EngineJson.api().fromJson(json, KeptNames.class));
   }
 
+  List<ValueRow> values(String stack) {
+    return EngineJson.api().listFromJson(get(stack, "values").getBytes(UTF_8), ValueRow.class);
+  }
+
+  /** False under a leader of 0.6, which stores none. */
+  boolean storesValues(String stack) {
+    return defaults(stack).kept().isPresent();
+  }
+
+  ValueSheet valueContents(String stack) {
+    return EngineJson.api().fromJson(get(stack, "values/content"), ValueContents.class).sheet();
+  }
+
   String get(String stack, String route) {
     return body(read("GET", stack, route, ""));
   }
@@ -274,9 +290,10 @@ final class StackApi {
         .map(json -> EngineJson.api().listFromJson(json, Service.class));
   }
 
-  void deleteLogs(String stack) {
+  /** Deletes the logs or the values of a removed stack. */
+  void deleteKept(String stack, String route) {
     deadline = polling.start(GET_TIMEOUT);
-    body(send("DELETE", path(stack, "logs"), "", true));
+    body(send("DELETE", path(stack, route), "", true));
   }
 
   List<Service> servicesOf(String stack) {

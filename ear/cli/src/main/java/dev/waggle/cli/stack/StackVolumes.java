@@ -38,12 +38,21 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
    * the stack's name, such as that of a tool's run: one with a free name may be anybody's.
    */
   static StackVolumes find(
-      StackChoice choice, List<Service> services, Invocation call, StackApi api) {
+      StackChoice choice,
+      List<Service> services,
+      boolean hasValues,
+      Invocation call,
+      StackApi api) {
     String stack = choice.name(call, api);
     List<ServiceSpec> declared = choice.declared(call);
     boolean isOwnFile = !declared.isEmpty() && choice.isOfProject(call);
     List<ServiceSpec> specs =
         services.isEmpty() ? declared : services.stream().map(Service::spec).toList();
+    if (specs.isEmpty() && hasValues) {
+      String note =
+          "Volumes stay, since no Compose file without errors names them: use waggle volume rm";
+      return new StackVolumes(List.of(), List.of(note), List.of());
+    }
     if (specs.isEmpty()) {
       throw new Failure(
           "there is no stack %s, and no Compose file without errors names its volumes: use waggle volume rm"
@@ -118,16 +127,25 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
         .map(user -> user + " uses it");
   }
 
-  void confirm(Terminal terminal, boolean yes) {
+  void confirm(Terminal terminal, int values, boolean yes) {
     spared.forEach(terminal::print);
-    if (doomed.isEmpty()) {
+    if (doomed.isEmpty() && values == 0) {
       return;
     }
     terminal.print("This deletes the stack with its logs, and for good the data in:");
     doomed.forEach(
         row -> terminal.print("  " + describe(row) + (row.old() ? " (an old copy)" : "")));
+    List<String> counts = new ArrayList<>();
+    if (!doomed.isEmpty()) {
+      counts.add(Words.count(doomed.size(), "volume"));
+    }
+    if (values > 0) {
+      counts.add(Words.count(values, "value"));
+      terminal.print(
+          "  its %s (\"waggle stack env pull\" copies them)".formatted(counts.getLast()));
+    }
     if (!yes) {
-      terminal.requireConsent("Delete " + Words.count(doomed.size(), "volume") + "?");
+      terminal.requireConsent("Delete " + String.join(" and ", counts) + "?");
     }
   }
 

@@ -48,12 +48,14 @@ public final class ComposeExport {
    *
    * @param running normalized specs with names in place of ids, and the stack's own networks
    */
-  public static String of(String stack, Dialect dialect, StackSpecs running) {
+  public static String of(
+      String stack, Dialect dialect, StackSpecs running, Optional<ValueMask> mask) {
     // docker stack deploy refuses this key.
     String name = dialect == Dialect.COMPOSE ? YamlText.of(Map.of("name", stack)) : "";
-    String yaml = name + YamlText.of(ComposeWriter.tree(stack, dialect, running));
+    Object tree = ComposeWriter.tree(stack, dialect, running);
+    String yaml = name + YamlText.of(tree);
     LoadedStack reloaded = load(stack, dialect, yaml, running);
-    return header(dialect, reloaded, lostFields(running, reloaded)) + yaml;
+    return header(dialect, reloaded, lostFields(running, reloaded)) + shown(name, tree, mask);
   }
 
   /**
@@ -61,7 +63,8 @@ public final class ComposeExport {
    *
    * @param stack empty if the service is in no stack
    */
-  public static String ofService(String stack, Dialect dialect, StackSpecs running) {
+  public static String ofService(
+      String stack, Dialect dialect, StackSpecs running, Optional<ValueMask> mask) {
     ServiceSpec spec = running.services().getFirst();
     // Only a stack can be loaded, and loading prefixes service names with the stack's name.
     boolean isScoped = spec.nameOrEmpty().startsWith(stack + "_");
@@ -81,7 +84,14 @@ public final class ComposeExport {
             .map(path -> path.substring(1).replaceAll("\\[\\d+]", ""))
             .distinct()
             .filter(FROM_STACK.asMatchPredicate().negate());
-    return header(dialect, reloaded, lostFields) + yaml;
+    return header(dialect, reloaded, lostFields) + shown("", tree, mask);
+  }
+
+  private static String shown(String name, Object tree, Optional<ValueMask> mask) {
+    Object masked = mask.map(one -> one.apply(tree)).orElse(tree);
+    String note =
+        "# Variables and env files stand for the stack's values. \"waggle stack export --values\" has them.\n";
+    return (masked.equals(tree) ? "" : note) + name + YamlText.of(masked);
   }
 
   private static void removeEmpty(Object service) {

@@ -11,6 +11,7 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.StackSpecs;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -73,7 +74,7 @@ class ComposeMeaningTest {
   void an_export_keeps_a_port_on_loopback() {
     StackSpecs specs =
         load(Stacks.with("ports: ['127.0.0.1:80:80'] + links: ['db:sql']"), 2).specs();
-    String yaml = ComposeExport.of("demo", Dialect.COMPOSE, specs);
+    String yaml = ComposeExport.of("demo", Dialect.COMPOSE, specs, Optional.empty());
     assertThat(yaml).contains("host_ip").doesNotContain("host-ip", "cannot say");
     assertThat(Stacks.json(load(yaml, 1))).doesNotContain("TargetPort");
   }

@@ -98,7 +98,7 @@ class ComposeExportTest {
   @EnumSource(Dialect.class)
   void an_export_loads_as_the_specs_that_run(Dialect dialect) {
     StackSpecs running = load(dialect, LARGE);
-    String yaml = ComposeExport.of("shop", dialect, running);
+    String yaml = ComposeExport.of("shop", dialect, running, Optional.empty());
     assertThat(yaml).doesNotContain("#   ", "squeamish");
     assertThat(yaml.contains("\nname: shop\n")).isEqualTo(dialect == Dialect.COMPOSE);
     assertThat(load(dialect, yaml))
@@ -139,7 +139,9 @@ class ComposeExportTest {
   void each_service_of_a_stack_can_be_written_alone(Dialect dialect) {
     StackSpecs running = load(dialect, LARGE);
     for (ServiceSpec spec : running.services()) {
-      String yaml = ComposeExport.ofService("shop", dialect, running.withServices(List.of(spec)));
+      String yaml =
+          ComposeExport.ofService(
+              "shop", dialect, running.withServices(List.of(spec)), Optional.empty());
       assertThat(yaml).doesNotContain("#   ");
       assertThat(load(dialect, yaml).services()).containsExactly(spec);
     }
@@ -196,7 +198,8 @@ class ComposeExportTest {
         "",
         Dialect.COMPOSE,
         new StackSpecs(
-            List.of(SpecNormalizer.service(spec, () -> "")), List.of(), List.of(), List.of()));
+            List.of(SpecNormalizer.service(spec, () -> "")), List.of(), List.of(), List.of()),
+        Optional.empty());
   }
 
   /** The export of a small stack after a change of its JSON. */
@@ -205,7 +208,10 @@ class ComposeExportTest {
     assertThat(json).contains(from);
     byte[] changed = json.replace(from, to).getBytes(StandardCharsets.UTF_8);
     return ComposeExport.of(
-        "shop", Dialect.COMPOSE, EngineJson.api().fromJson(changed, StackSpecs.class));
+        "shop",
+        Dialect.COMPOSE,
+        EngineJson.api().fromJson(changed, StackSpecs.class),
+        Optional.empty());
   }
 
   private static StackSpecs load(Dialect dialect, String yaml) {
@@ -237,7 +243,11 @@ class ComposeExportTest {
         load(
             Dialect.COMPOSE,
             "{services: {db: {image: db, volumes: [{type: cluster, source: v, target: /v}, {type: cluster, source: 'group:g', target: /g}]}}, volumes: {v: {}}}");
-    assertThat(load(Dialect.COMPOSE, ComposeExport.of("shop", Dialect.COMPOSE, specs)).services())
+    assertThat(
+            load(
+                    Dialect.COMPOSE,
+                    ComposeExport.of("shop", Dialect.COMPOSE, specs, Optional.empty()))
+                .services())
         .isEqualTo(specs.services());
   }
 }

@@ -224,6 +224,8 @@ public final class Routes {
           new Row("GET", Paths.STACKS + "/*/logs", Allow.MANAGERS, Served.HERE, Console.VIEWER),
           new Row(
               "GET", Paths.V1 + "/services/*/logs", Allow.MANAGERS, Served.HERE, Console.VIEWER),
+          // It has the secrets' content, which no page of the console needs.
+          new Row("*", Paths.STACKS + "/*/values/content", Allow.MANAGERS, Served.AT_LEADER),
           new Row(
               "*", Paths.STACKS + "/**", Allow.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           new Row("GET", Paths.SITES, Allow.MANAGERS, Served.HERE, Console.VIEWER),

@@ -17,6 +17,7 @@ import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.values.ValueContents;
 import dev.waggle.model.values.ValueRow;
 import dev.waggle.model.values.ValuesRequest;
 import dev.waggle.protocol.Paths;
@@ -29,6 +30,7 @@ final class StackOperations {
       "Nothing was done. For a mistake in the files the body also has Notes, and Missing: the files and variables to send.";
   private static final String CHANGED =
       "The result would not be that of the plan with this Check. Nothing was done.";
+  private static final String WITH_VALUES = "Write the stack's values in place of their names.";
   private static final String SEARCH =
       "It needs no leader. Each frame is a line with its time and details, oldest first. Warnings come last, with the detail dev.waggle.warning.";
 
@@ -131,6 +133,11 @@ final class StackOperations {
             "listStackValues",
             "Names the stack's values, with who has changed each and when.")
         .lists(ValueRow.class);
+    api.get(
+            STACK + "values/content",
+            "readStackValues",
+            "Returns the stack's values with their content. Neither a stack's key nor the console may call it.")
+        .answers(ValueContents.class);
     api.post(
             STACK + "values/plan",
             "planStackValues",
@@ -179,11 +186,13 @@ final class StackOperations {
         .mayAnswer(409, "The revision is not the newest.")
         .answers(SiteCheck.class);
     api.get(STACK + "export", "exportStack", "Writes what runs as a Compose file.")
+        .flag("values", WITH_VALUES)
         .sends("text/plain", Shapes.TEXT, "YAML. Secrets and configs are external.");
     api.get(
             Paths.COMPOSE_OF_SERVICE,
             "exportService",
             "Writes one service as a Compose file, also one outside stacks.")
+        .flag("values", WITH_VALUES)
         .answers(ServiceComposeResource.ComposeText.class);
     api.post(
             RUN + "create",

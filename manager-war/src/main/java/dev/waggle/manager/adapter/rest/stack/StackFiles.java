@@ -4,6 +4,7 @@ import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.compose.export.ComposeExport;
+import dev.waggle.compose.export.ValueMask;
 import dev.waggle.manager.adapter.rest.network.NetworkTranslator;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
@@ -55,6 +56,7 @@ import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.WrittenBind;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.model.values.Assignment;
+import dev.waggle.model.values.ValueSheet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -351,18 +353,29 @@ public record StackFiles(
   }
 
   /** The running specs as a Compose file. */
-  public static String export(Stack stack) {
+  public static String export(Stack stack, boolean withValues) {
     return ComposeExport.of(
-        stack.name(), stack.dialect(), specs(stack, stack.content().services()));
+        stack.name(),
+        stack.dialect(),
+        specs(stack, stack.content().services()),
+        mask(stack, withValues));
   }
 
   /** One service as a Compose file. */
-  public static String export(ClusterState state, Service service) {
+  public static String export(ClusterState state, Service service, boolean withValues) {
     Stack stack = new Stack(state, service.spec().labelsOrEmpty().getOrDefault(Labels.STACK, ""));
     return ComposeExport.ofService(
         stack.name(),
         stack.dialect(),
-        specs(stack, List.of(stack.withNames(Stopped.start(service.spec())))));
+        specs(stack, List.of(stack.withNames(Stopped.start(service.spec())))),
+        mask(stack, withValues));
+  }
+
+  private static Optional<ValueMask> mask(Stack stack, boolean withValues) {
+    ValueSheet sheet = new ValueSheet(stack.values());
+    return withValues || sheet.all().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ValueMask(sheet, stack.dialect(), ValueSources.tree(stack, sheet)));
   }
 
   private static StackSpecs specs(Stack stack, List<ServiceSpec> services) {

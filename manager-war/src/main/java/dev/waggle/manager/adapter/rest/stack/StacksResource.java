@@ -1,5 +1,6 @@
 package dev.waggle.manager.adapter.rest.stack;
 
+import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.commands.stack.LogDeletion;
@@ -33,16 +34,19 @@ import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.values.ValueContents;
 import dev.waggle.model.values.ValueRow;
 import dev.waggle.model.values.ValuesRequest;
 import dev.waggle.node.WorkLimiter;
 import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -145,6 +149,12 @@ public class StacksResource {
   @Path("values")
   public List<ValueRow> values(@PathParam("stack") String name) {
     return KeptInputs.rows(named(name));
+  }
+
+  @GET
+  @Path("values/content")
+  public ValueContents valueContents(@PathParam("stack") String name) {
+    return ValueContents.of(named(name).values());
   }
 
   @POST
@@ -258,9 +268,11 @@ public class StacksResource {
 
   @GET
   @Path("export")
-  public Response export(@PathParam("stack") String name) {
+  public Response export(
+      @PathParam("stack") String name, @QueryParam("values") @DefaultValue("") String values) {
     Stack stack = existing(name);
-    String yaml = loads.run(() -> StackFiles.export(stack), StacksResource::busy);
+    String yaml =
+        loads.run(() -> StackFiles.export(stack, QueryFlag.lenient(values)), StacksResource::busy);
     return Response.ok(yaml.getBytes(StandardCharsets.UTF_8), "text/plain; charset=utf-8").build();
   }
 

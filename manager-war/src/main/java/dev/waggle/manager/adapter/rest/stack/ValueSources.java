@@ -4,6 +4,7 @@ import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.Sources;
 import dev.waggle.compose.convert.BuiltImages;
+import dev.waggle.compose.tree.Node;
 import dev.waggle.manager.core.deciders.stack.RevisionValues;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.model.object.StackRevision;
@@ -12,10 +13,12 @@ import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.StackMemory;
+import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.values.FileRole;
 import dev.waggle.model.values.StackValue;
 import dev.waggle.model.values.ValueKey;
 import dev.waggle.model.values.ValueSheet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +50,36 @@ record ValueSources(
 
   /** Loads a revision's Compose files with these values, and with the images that it had built. */
   static LoadedStack load(Stack stack, StackRevision revision, ValueSheet sheet) {
+    StackMemory memory = Stack.memoryOf(revision);
+    Dialect dialect = revision.summary().dialect();
+    return ComposeLoader.load(
+        stack.name(),
+        dialect,
+        choice(revision),
+        of(stack, revision, sheet),
+        dialect == Dialect.COMPOSE ? memory.directories().keySet() : Set.of(),
+        memory.rules());
+  }
+
+  /** The deployed files with all their services; empty if the stack has none. */
+  static Optional<Node> tree(Stack stack, ValueSheet sheet) {
+    return stack
+        .newest()
+        .flatMap(stack::originOf)
+        .flatMap(revision ->
+            ComposeLoader.tree(
+                stack.name(),
+                revision.summary().dialect(),
+                choice(revision).withProfiles(List.of("*")),
+                of(stack, revision, sheet)));
+  }
+
+  private static StackSource choice(StackRevision revision) {
+    KeptSource kept = revision.source().orElseThrow();
+    return kept.source().withCompose(kept.chosenFiles());
+  }
+
+  private static ValueSources of(Stack stack, StackRevision revision, ValueSheet sheet) {
     KeptSource kept = revision.source().orElseThrow();
     Map<String, Payload> texts = kept.composeTexts();
     RevisionValues revisions = new RevisionValues(stack);
@@ -60,19 +93,11 @@ record ValueSources(
                         .findFirst()
                         .flatMap(supply -> revisions.data(revision, supply)))
                 .or(() -> revisions.configFile(path));
-    StackMemory memory = Stack.memoryOf(revision);
-    Dialect dialect = revision.summary().dialect();
-    return ComposeLoader.load(
-        stack.name(),
-        dialect,
-        kept.source().withCompose(kept.chosenFiles()),
-        new ValueSources(
-            plain,
-            (path, _) -> sheet.file(path).or(() -> plain.apply(path)),
-            name -> sheet.get(ValueKey.shell(name)).map(StackValue::literal),
-            BuiltImages.onManager(Optional.empty(), revision.content().services()),
-            sheet.environment()),
-        dialect == Dialect.COMPOSE ? memory.directories().keySet() : Set.of(),
-        memory.rules());
+    return new ValueSources(
+        plain,
+        (path, _) -> sheet.file(path).or(() -> plain.apply(path)),
+        name -> sheet.get(ValueKey.shell(name)).map(StackValue::literal),
+        BuiltImages.onManager(Optional.empty(), revision.content().services()),
+        sheet.environment());
   }
 }

@@ -67,6 +67,8 @@ class RoutesTest {
       DELETE /waggle/v1/stacks/x/logs             administrator L
       GET    /waggle/v1/stacks/x/changes/details  administrator L
       GET    /waggle/v1/stacks/x/revisions/1      administrator L
+      GET    /waggle/v1/stacks/x/values           administrator L
+      GET    /waggle/v1/stacks/x/values/content   none          -
       GET    /waggle/v1/stacks/x/export           administrator L
       POST   /waggle/v1/stacks/x/plan             administrator L
       POST   /waggle/v1/stacks/x/deploy           administrator L

@@ -247,7 +247,7 @@ class SiteOwnersTest {
   void an_export_deploys_without_a_change() {
     setUpHttps();
     deploy("shop", LINE + "    networks: [web]\nnetworks: {web: {}}");
-    String exported = StackFiles.export(shop.stack());
+    String exported = StackFiles.export(shop.stack(), false);
     assertThat(exported).doesNotContain("cannot say");
     assertThat(deploy("shop", exported).changes()).isEmpty();
   }

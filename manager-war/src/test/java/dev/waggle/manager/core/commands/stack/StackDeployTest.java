@@ -279,13 +279,13 @@ class StackDeployTest {
     shop.registry.push("web:1", 'a');
     shop.rollOut(FILE);
     world.scale("shop_web", 5);
-    assertThat(shop.plan(StackFiles.export(shop.stack())).changes()).isEmpty();
+    assertThat(shop.plan(StackFiles.export(shop.stack(), false)).changes()).isEmpty();
   }
 
   @Test
   void the_export_of_one_service_plans_no_change() {
     shop.rollOut(FILE);
-    String yaml = StackFiles.export(world.state(), world.stored("shop_web"));
+    String yaml = StackFiles.export(world.state(), world.stored("shop_web"), false);
     assertThat(yaml).contains("  web:").doesNotContain("  db:", "#   ");
     assertThat(shop.plan(yaml).changes()).isEmpty();
   }

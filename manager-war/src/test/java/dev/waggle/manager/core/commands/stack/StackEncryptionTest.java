@@ -80,7 +80,7 @@ class StackEncryptionTest {
       StackPlan plan = shop.plan(FILE);
       assertThat(plan.changes()).isEmpty();
       assertThat(plan.notes()).isEmpty();
-      StackPlan exported = shop.plan(StackFiles.export(shop.stack()));
+      StackPlan exported = shop.plan(StackFiles.export(shop.stack(), false));
       assertThat(exported.changes()).isEmpty();
       assertThat(exported.notes()).noneMatch(note -> note.strict().isError());
     }

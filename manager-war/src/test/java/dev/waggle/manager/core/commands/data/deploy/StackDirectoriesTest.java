@@ -94,7 +94,7 @@ class StackDirectoriesTest extends MovedProject {
     deploy(READER);
     directories.clear();
     assertThat(deploy(READER).changes()).isEmpty();
-    assertThat(shop.plan(StackFiles.export(shop.stack())).changes()).isEmpty();
+    assertThat(shop.plan(StackFiles.export(shop.stack(), false)).changes()).isEmpty();
   }
 
   @Test

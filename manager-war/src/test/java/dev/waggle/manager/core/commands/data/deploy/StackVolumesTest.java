@@ -46,7 +46,7 @@ class StackVolumesTest extends MovedProject {
     world.set("n3", NodeState.DOWN);
     assertThat(deploy(DB, backup).changes()).isEmpty();
     assertThat(world.waits("shop_db")).containsExactly("n3 has volume shop_data and is Down");
-    assertThat(shop.plan(StackFiles.export(shop.stack())).changes()).isEmpty();
+    assertThat(shop.plan(StackFiles.export(shop.stack(), false)).changes()).isEmpty();
   }
 
   @Test
