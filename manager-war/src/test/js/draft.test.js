@@ -5,17 +5,31 @@ import { Draft, file, lineSpan } from "#ui/stacks/draft.js";
 
 const YAML = "services:\n  web: {image: é}\n";
 const ENV = /** @type {const} */ ({ Kind: "file", Name: ".env" });
+const KEY = /** @type {const} */ ({ Kind: "file", Name: "key.txt" });
+const CONF = /** @type {const} */ ({ Kind: "file", Name: "app.conf" });
 const TAG = /** @type {const} */ ({ Kind: "variable", Name: "TAG" });
+const MAIL = /** @type {const} */ ({ Kind: "variable", Name: "MAIL" });
+
+const KEYS = [":TAG", ":COMPOSE_FILE", ".env:DB", ".env:MAIL", "web.env:MAIL", "key.txt:"]
+  .map((label) => label.split(":"))
+  .map(([File = "", Name = ""]) => ({ File, Name }));
 
 const stored = () =>
-  new Draft({
-    Compose: ["shop.yml"],
-    Files: { "base.yml": "", "shop.yml": encoded(YAML) },
-    Kept: [ENV, TAG],
-    Profiles: ["a", "b"],
-    Directory: "/srv/shop",
-    Dialect: "docker",
-  });
+  new Draft(
+    {
+      Compose: ["shop.yml"],
+      Files: { "base.yml": "", "shop.yml": encoded(YAML) },
+      Kept: [ENV, KEY, CONF, TAG, MAIL, { Kind: "variable", Name: "COMPOSE_FILE" }],
+      Directory: "/srv/shop",
+      Dialect: "docker",
+    },
+    "",
+    { Keys: KEYS, EnvFiles: [], Profiles: ["a", "b"] },
+  );
+
+/** @param {Draft} draft */
+const orders = (draft) =>
+  (draft.request().Set ?? []).map(({ Verb, Name, Value = "" }) => `${Verb} ${Name} ${atob(Value)}`);
 
 /** @param {Draft} draft @param {string[]} names */
 function uploaded(draft, ...names) {
@@ -27,17 +41,39 @@ test("pasted text is one file, and an untouched .env is not sent", () => {
   const draft = new Draft();
   draft.set(draft.shown, { text: YAML });
   const { Compose, Files, Keep } = draft.request();
-  assert.deepEqual(
-    [Compose, Files, Keep],
-    [["compose.yaml"], { "compose.yaml": encoded(YAML) }, []],
-  );
+  assert.deepEqual([Compose, Files, Keep], [[], { "compose.yaml": encoded(YAML) }, []]);
 });
 
-test("an unedited revision is sent as it was deployed", () => {
+test("an unedited revision gives no value and makes no choice", () => {
   const draft = stored();
-  const { Compose, Files, Keep, Profiles, Directory, Dialect } = draft.request();
-  assert.deepEqual({ Compose, Files, Kept: Keep, Profiles, Directory, Dialect }, draft.stored);
+  const { Files, Directory, Dialect } = draft.stored;
+  assert.deepEqual(draft.request(["shop.yml"]), {
+    ...{ Compose: [], Files, Directory, Dialect, Keep: [ENV, KEY, CONF] },
+    ...{ Set: undefined, Prune: false, Message: "" },
+  });
   assert.equal(draft.shown.text, YAML);
+  assert.equal(draft.find("variable", "COMPOSE_FILE"), undefined);
+});
+
+test("the files are named if the manager would take others", () => {
+  assert.deepEqual(stored().request().Compose, ["shop.yml"]);
+  const draft = new Draft();
+  assert.deepEqual(draft.request(["old.yml"]).Compose, ["compose.yaml"]);
+  draft.entry("file", "compose.override.yaml");
+  assert.deepEqual(draft.request().Compose, ["compose.yaml"]);
+  draft.merge("compose.override.yaml", true);
+  assert.deepEqual(draft.request().Compose, []);
+  draft.merge("<only>", true);
+  assert.deepEqual(draft.request().Compose, ["<only>"]);
+});
+
+test("changed profiles are an order, also if none is left", () => {
+  const sent = ["a b", "a, c", " "].map((Profiles) => {
+    const draft = stored();
+    Object.assign(draft.options, { Profiles });
+    return orders(draft);
+  });
+  assert.deepEqual(sent, [[], ["set COMPOSE_PROFILES a,c"], ["set COMPOSE_PROFILES "]]);
 });
 
 test("a revision without files starts from the export", () => {
@@ -46,30 +82,50 @@ test("a revision without files starts from the export", () => {
   });
 });
 
-test("a kept value is replaced by typing, kept again by emptying, and dropped by removing", () => {
+test("a kept variable is set by typing, kept again by emptying, and unset by removing", () => {
   const draft = stored();
   const tag = draft.entry("variable", "TAG");
-  const sent = () => [draft.request().Variables, draft.request().Keep];
   draft.set(tag, { text: "2" });
-  assert.deepEqual(sent(), [{ TAG: "2" }, [ENV]]);
+  assert.deepEqual(orders(draft), ["set TAG 2"]);
   draft.set(tag, { text: "" });
-  assert.deepEqual(sent(), [{}, [ENV, TAG]]);
+  assert.deepEqual(orders(draft), []);
   draft.remove(tag);
-  assert.deepEqual(sent(), [{}, [ENV]]);
+  draft.answered([], [TAG]);
+  assert.deepEqual(orders(draft), ["unset TAG "]);
+  draft.set(draft.entry("variable", "TAG"), { text: "" });
+  assert.deepEqual(orders(draft), ["set TAG "]);
 });
 
-test("a new .env replaces the kept variables that it sets", () => {
+test("a variable of .env leaves the line of another env file alone", () => {
   const draft = stored();
-  draft.set(draft.entry("file", ".env"), { text: "# TAG=2\nTAGS=2" });
-  assert.deepEqual(draft.request().Keep, [TAG]);
-  draft.set(draft.entry("file", ".env"), { text: "A=1\nexport TAG=2" });
-  assert.deepEqual(draft.request().Keep, []);
+  draft.set(draft.entry("variable", "MAIL"), { text: "off" });
+  assert.deepEqual(orders(draft), ["set .env:MAIL off"]);
+});
+
+test("a kept .env lists its names, and sends only what is typed", () => {
+  const draft = stored();
+  const env = draft.entry("file", ".env");
+  draft.set(env, { text: "MAIL=queue" });
+  assert.deepEqual(draft.lines(env), ["DB", "MAIL"]);
+  assert.deepEqual([draft.request().Files[".env"], orders(draft)], [encoded("MAIL=queue"), []]);
+});
+
+test("a secret's file is set by typing and unset by removing, but an upload may be an old copy", () => {
+  const draft = stored();
+  const key = draft.entry("file", "key.txt");
+  draft.set(key, { text: "new" });
+  assert.deepEqual(orders(draft), ["set ./key.txt new"]);
+  uploaded(draft, "key.txt");
+  assert.deepEqual(orders(draft), []);
+  draft.remove(key);
+  draft.remove(draft.entry("file", "app.conf"));
+  assert.deepEqual([orders(draft), draft.request().Keep], [["unset ./key.txt "], [ENV]]);
 });
 
 test("what is missing is never sent empty, and stays only if it was given", () => {
   const draft = new Draft();
   draft.answered([], [TAG, { Kind: "variable", Name: "TYPO" }]);
-  assert.deepEqual(draft.request().Variables, {});
+  assert.deepEqual(orders(draft), []);
   draft.set(draft.entry("variable", "TAG"), { text: "2" });
   draft.answered([]);
   assert.deepEqual(
@@ -95,8 +151,9 @@ test("files from Windows are shown clean, and any file is sent byte for byte unt
 
 test("an uploaded project takes the place of the empty file, with its override last", () => {
   const names = [".env", "base.yml", "docker-compose.override.yml", "docker-compose.yml"];
-  const { Compose, Files } = uploaded(new Draft(), ...names);
-  assert.deepEqual(Compose, ["docker-compose.yml", "docker-compose.override.yml"]);
+  const draft = new Draft();
+  const { Files } = uploaded(draft, ...names);
+  assert.deepEqual(draft.compose, ["docker-compose.yml", "docker-compose.override.yml"]);
   assert.deepEqual(Object.keys(Files), names);
 });
 

@@ -10,7 +10,7 @@ import { count } from "../parts/text.js";
 import { toast } from "../parts/toast.js";
 import { redrawAndFocus } from "../redraw.js";
 import { go, route } from "../router.js";
-import { changeRows, dataRows, noteList } from "./rows.js";
+import { changeRows, dataRows, noteList, valueRows } from "./rows.js";
 
 /** @typedef {import("../types.js").Row<"stacks">} Stack */
 
@@ -30,10 +30,11 @@ const newestRevision = (name) =>
  * @returns {import("../parts/plan.js").Made}
  */
 function made({ Stack: plan, Forecast }, newest, verb, body, notes) {
-  const { Stack, Changes, Unchanged, Revision, Target, Check, UseData } = plan;
+  const { Stack, Changes, Unchanged, Revision, Target, Check, UseData, Values } = plan;
   const consent = UseData?.join(",");
-  // A deploy without changes may still store a revision.
-  const Empty = !Changes.length && Revision === newest;
+  // A deploy without changes may still store a revision, or values.
+  const isStored = Changes.length > 0 || Revision !== newest;
+  const Empty = !isStored && !Values?.Changes.length;
   return {
     plan: { ...Forecast, Empty, Action: Target ? `Roll back to revision ${Target}` : "" },
     path: stackPath(Stack, verb),
@@ -42,9 +43,10 @@ function made({ Stack: plan, Forecast }, newest, verb, body, notes) {
     repeatable: true,
     rows: html`<div class="stack">
       ${notes} ${Changes.length ? [changeRows(Changes), dataRows(plan.Data)] : nothing}
+      ${valueRows(Values)}
       <p class="muted small">
         ${Unchanged ? `${count(Unchanged, "service")} unchanged.` : ""}
-        ${Empty ? "No revision is stored." : `This becomes revision ${Revision}.`}
+        ${isStored ? `This becomes revision ${Revision}.` : "No revision is stored."}
       </p>
     </div>`,
   };
@@ -65,7 +67,6 @@ function overwritten(newest, seen) {
  * @param {(note: import("./draft.js").Note) => void} jump @param {() => void} done
  */
 export function deploy(name, draft, jump, done) {
-  const body = draft.request();
   planDialog({
     title: `Deploy ${name}`,
     confirm: "Deploy",
@@ -73,6 +74,8 @@ export function deploy(name, draft, jump, done) {
     done,
     make: async (signal) => {
       try {
+        // A new stack may have the choice of a removed one.
+        const body = draft.request((await request("GET", stackPath(name, "kept"))).Compose);
         const answer = await request("POST", stackPath(name, "plan"), body, { signal });
         draft.answered(answer.Stack.Notes);
         const newest = await newestRevision(name);

@@ -3,6 +3,9 @@ import { decoded, encoded } from "../parts/files.js";
 
 /** @typedef {import("../types.js").Answer<"GET", "/waggle/v1/stacks/{stack}/revisions/{revision}">} Stored */
 /** @typedef {Stored["Kept"][number]} Input */
+/** @typedef {import("../types.js").Answer<"GET", "/waggle/v1/stacks/{stack}/values">[number]["Key"]} Key */
+/** @typedef {{Name: string, Verb: "set" | "unset", Value?: string}} Order */
+/** @typedef {{Keys: Key[], EnvFiles: string[], Profiles: string[]}} Values the names of the stack's values, and its choices */
 /** @typedef {import("../types.js").StackPlan["Notes"][number]} Note */
 
 /**
@@ -12,6 +15,15 @@ import { decoded, encoded } from "../parts/files.js";
 
 /** @type {Record<string, string>} */
 const BOMS = { "\xff\xfe": "utf-16le", "\xfe\xff": "utf-16be" };
+
+/** The editor has controls of its own for these variables. */
+const CHOICES = ["COMPOSE_FILE", "COMPOSE_PROFILES"];
+
+/** The file that `--only` adds. It is no choice. */
+const ONLY = "<only>";
+
+const DEFAULT_NAME = /^(docker-)?compose(\.override)?\.ya?ml$/;
+const DEFAULT_PAIR = /^(docker-)?compose\.ya?ml(:(docker-)?compose\.override\.ya?ml)?$/;
 
 /** Creates a file entry. Its text has no BOM and LF line ends, as in a textarea. @param {string} Name @param {string} bytes @returns {Entry} */
 export function file(Name, bytes) {
@@ -33,23 +45,31 @@ export class Draft {
   /** Whether there are unsaved changes. */ edited = false;
   /** @type {Note[]} */ notes = [];
 
-  /** @param {Partial<Stored>} [stored] nothing for a new stack @param {string} [text] used if it has no files */
-  constructor(stored = {}, text = "") {
+  /** The kept entries that were removed. @type {Entry[]} */ removed = [];
+
+  /**
+   * @param {Partial<Stored>} [stored] nothing for a new stack
+   * @param {string} [text] used if it has no files @param {Values} [values]
+   */
+  constructor(stored = {}, text = "", values = { Keys: [], EnvFiles: [], Profiles: [] }) {
     this.stored = stored;
+    this.values = values;
     const files = Object.entries(stored.Files ?? {}).map(([name, bytes]) => file(name, bytes));
     /** The files that are merged, in this order; if none, those with Compose's default names. */
     this.compose = files.length ? [...(stored.Compose ?? [])] : ["compose.yaml"];
     /** @type {Entry[]} */
     this.entries = [
       ...(files.length ? files : [file("compose.yaml", encoded(text))]),
-      ...(stored.Kept ?? []).map((input) => ({ ...input, kept: true })),
+      ...(stored.Kept ?? [])
+        .filter(({ Name }) => !CHOICES.includes(Name))
+        .map((input) => ({ ...input, kept: true })),
     ];
-    if (!stored.EnvFiles?.length) this.entry("file", ".env");
+    if (!values.EnvFiles.length) this.entry("file", ".env");
     this.shown = this.find("file", this.compose[0]) ?? this.entries[0];
     this.options = {
       Name: "",
       Message: "",
-      Profiles: stored.Profiles?.join(", ") ?? "",
+      Profiles: values.Profiles.join(", "),
       Dialect: stored.Dialect,
       Prune: "",
     };
@@ -71,8 +91,16 @@ export class Draft {
     this.edited = true;
   }
 
-  /** @param {Entry} entry not the last file */
+  /** The names that the stack has stored of an env file. @param {Entry} entry */
+  lines(entry) {
+    return this.values.Keys.filter(
+      ({ File, Name }) => entry.Kind === "file" && File === entry.Name && Name,
+    ).map(({ Name }) => Name);
+  }
+
+  /** @param {Entry} entry not the last file, and none with stored lines */
   remove(entry) {
+    if (this.valueName(entry)) this.removed.push(entry);
     this.entries = this.entries.filter((other) => other !== entry);
     if (entry.Kind === "file") this.merge(entry.Name, false);
     if (this.shown === entry) this.shown = this.all("file")[0];
@@ -130,34 +158,60 @@ export class Draft {
     return this.options.Name.trim() || (own ?? "");
   }
 
-  /** Whether the stored value is reused. Not if an env file sets the variable: it would be masked. @param {Entry} entry */
-  keeps(entry) {
-    const envFiles = this.stored.EnvFiles?.length ? this.stored.EnvFiles : [".env"];
-    const lines = envFiles.map((name) => this.find("file", name)?.text).join("\n");
-    const names = [...lines.matchAll(/^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*[=:]/gm)];
-    const set = entry.Kind === "variable" && names.some(([, name]) => name === entry.Name);
-    return !!entry.kept && !isGiven(entry) && !set;
+  /** What an order calls a variable or a secret's file, if the stack has stored it. @param {Input} entry */
+  valueName({ Kind, Name }) {
+    const { Keys, EnvFiles } = this.values;
+    if (Kind === "file")
+      return Keys.some((key) => key.File === Name && !key.Name) ? `./${Name}` : undefined;
+    // The plain name would also mean the lines of services' env files.
+    const files = Keys.filter((key) => key.Name === Name).map(({ File }) => File);
+    const own = (EnvFiles.length ? EnvFiles : [".env"]).findLast((one) => files.includes(one));
+    return own ? `${own}:${Name}` : files.length ? Name : undefined;
   }
 
-  request() {
-    const { Message, Profiles, Dialect, Prune } = this.options;
-    /** @param {Input["Kind"]} kind @param {(entry: Entry) => string} value */
-    const given = (kind, value) =>
-      Object.fromEntries(
-        this.all(kind)
-          .filter(isGiven)
-          .map((entry) => [entry.Name, value(entry)]),
-      );
+  /** What is typed or removed is meant, so it is never refused as an old copy, as an upload may be. @returns {Order[]} */
+  orders() {
+    /** @type {(Name: string, text?: string) => Order} */
+    const set = (Name, text) => ({ Name, Verb: "set", Value: encoded(text) });
+    const given = this.entries.filter(isGiven);
+    const unset = this.removed
+      .filter((old) => !given.some(({ Kind, Name }) => Kind === old.Kind && Name === old.Name))
+      .map((old) => this.valueName(old) ?? old.Name);
+    const profiles = this.options.Profiles.match(/[^\s,]+/g)?.join() ?? "";
+    return [
+      ...[...new Set(unset)].map((Name) => /** @type {Order} */ ({ Name, Verb: "unset" })),
+      ...given
+        .filter((one) => one.Kind === "variable" || (this.valueName(one) && !one.bytes))
+        .map((one) => set(this.valueName(one) ?? one.Name, one.text)),
+      ...(profiles === this.values.Profiles.join() ? [] : [set("COMPOSE_PROFILES", profiles)]),
+    ];
+  }
+
+  /** Names the files only if the manager would take others: they become the stack's choice. @param {string[]} chosen */
+  choice(chosen) {
+    const merged = this.compose.filter((name) => name !== ONLY);
+    const isImplied = chosen.length
+      ? merged.join(":") === chosen.join(":")
+      : DEFAULT_PAIR.test(merged.join(":")) &&
+        this.all("file").every(({ Name }) => merged.includes(Name) || !DEFAULT_NAME.test(Name));
+    return this.compose.filter((name) => !isImplied || name === ONLY);
+  }
+
+  /** @param {string[]} [chosen] the Compose files that the stack has chosen */
+  request(chosen = []) {
+    const { Message, Dialect, Prune } = this.options;
+    const files = this.all("file");
+    const orders = this.orders();
     return {
-      Compose: this.compose,
-      EnvFiles: this.stored.EnvFiles?.filter((name) => this.find("file", name)),
+      Compose: this.choice(chosen),
       Directory: this.stored.Directory,
-      Files: given("file", ({ bytes, text }) => bytes ?? encoded(text)),
-      Variables: given("variable", ({ text = "" }) => text),
-      Keep: this.entries
-        .filter((entry) => this.keeps(entry))
+      Files: Object.fromEntries(
+        files.filter(isGiven).map(({ Name, bytes, text }) => [Name, bytes ?? encoded(text)]),
+      ),
+      Keep: files
+        .filter((entry) => entry.kept && !isGiven(entry))
         .map(({ Kind, Name }) => ({ Kind, Name })),
-      Profiles: Profiles.split(/[\s,]+/).filter(Boolean),
+      Set: orders.length ? orders : undefined,
       // If unset, the manager chooses. It remembers the dialect even of a removed stack.
       Dialect: Dialect || undefined,
       Prune: !!Prune,

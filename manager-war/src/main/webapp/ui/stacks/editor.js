@@ -41,7 +41,11 @@ async function load(id) {
   const stored = Revision
     ? await request("GET", stackPath(id, `revisions/${Revision}`))
     : { Number: 0, Dialect, Files: {} };
-  return new Draft(stored, Object.keys(stored.Files).length ? "" : await exported(id));
+  const text = Object.keys(stored.Files).length ? "" : await exported(id);
+  const { EnvFiles, Profiles } = await request("GET", stackPath(id, "kept"));
+  const rows = await request("GET", stackPath(id, "values"));
+  const Keys = rows.filter(({ PendingFrom }) => !PendingFrom).map(({ Key }) => Key);
+  return new Draft(stored, text, { Keys, EnvFiles, Profiles });
 }
 
 /** Returns the stack's draft. It is loaded once, so that no later response overwrites edits. @param {string} id */

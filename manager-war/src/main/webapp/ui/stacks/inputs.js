@@ -91,29 +91,34 @@ function remove(draft, entry) {
       title: `Remove ${entry.Name}`,
       confirm: "Remove",
       danger: true,
-      intro: "The next deploy goes without it.",
+      intro: draft.valueName(entry)
+        ? "The deploy deletes this value from the stack, for everybody."
+        : "The deploy goes without it.",
       submit,
     });
   const last = entry.Kind === "file" && draft.all("file").length === 1;
+  const inUse = draft.lines(entry).length
+    ? "The stack keeps its lines. Remove them as variables, or with waggle stack env unset."
+    : "";
   return button("Remove", entry.text || entry.kept ? ask : submit, {
     icon: "x",
     iconOnly: true,
     quiet: true,
     of: entry.Name,
-    off: last ? "A stack needs a file." : "",
+    off: last ? "A stack needs a file." : inUse,
   });
 }
 
-/** @param {Draft} draft @param {Entry} entry */
-function state(draft, entry) {
-  if (entry.kept && !draft.keeps(entry)) return html`<span class="tag busy">replaced</span>`;
-  if (isGiven(entry)) return nothing;
+/** @param {Entry} entry */
+function state(entry) {
+  if (isGiven(entry)) return entry.kept ? html`<span class="tag busy">changed</span>` : nothing;
   if (entry.missing) return html`<span class="tag bad">missing</span>`;
   return html`<span class="tag">${entry.kept ? "kept" : "optional"}</span>`;
 }
 
-/** @param {Entry} entry */
-function placeholder({ Name, text, bytes, kept }) {
+/** @param {Entry} entry @param {string[]} lines */
+function placeholder({ Name, text, bytes, kept }, lines) {
+  if (lines.length) return "NAME=value, one a line. Type only those that change.";
   if (bytes && text === undefined) return "This file is no text. What you type replaces all of it.";
   if (kept) return "Stored, and never shown again. What you type replaces all of it.";
   return Name.endsWith(".env") ? "NAME=value, one a line" : `Paste ${visible(Name)} here`;
@@ -131,12 +136,14 @@ export function shownFile(draft) {
     target.previousElementSibling?.scrollTo(0, target.scrollTop);
   const merge = (/** @type {{target: HTMLInputElement}} */ { target }) =>
     draft.merge(Name, target.checked);
+  const lines = draft.lines(entry);
   const merged = draft.compose.includes(Name);
   const alone = merged && draft.compose.length === 1;
   return keyed(
     entry,
     html`<div class="field">
       <label for="source">${text(Name)}</label>
+      ${lines.length ? html`<p id="kept-lines" class="muted small">The stack keeps these lines, unless you give another value: <code>${text(lines.join(", "))}</code></p>` : nothing}
       <div class="numbered mono">
         <pre aria-hidden="true">${numbers}</pre>
         <textarea
@@ -146,7 +153,7 @@ export function shownFile(draft) {
           spellcheck="false"
           autocomplete="off"
           autocapitalize="off"
-          placeholder=${placeholder(entry)}
+          placeholder=${placeholder(entry, lines)}
           .value=${live(content)}
           @input=${typedInto(draft, entry)}
           @scroll=${scrolled}
@@ -176,7 +183,7 @@ export function fileList(draft) {
         <span class="clip">${titled(entry.Name)}</span>
       </button>
       ${draft.compose.includes(entry.Name) ? html`<span class="tag">Compose</span>` : nothing}
-      ${state(draft, entry)} ${remove(draft, entry)}
+      ${state(entry)} ${remove(draft, entry)}
     </li>`;
   return html`<section id="files" class="card inputs">
     <div class="row">
@@ -196,7 +203,7 @@ export function variableList(draft) {
     return html`<div class="field">
       <div class="entry">
         <label class="mono clip" for=${id}>${titled(entry.Name)}</label>
-        ${state(draft, entry)} ${remove(draft, entry)}
+        ${state(entry)} ${remove(draft, entry)}
       </div>
       <textarea
         id=${id}

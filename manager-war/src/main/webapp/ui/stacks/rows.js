@@ -56,6 +56,27 @@ export const dataRows = (lines) =>
       </section>`
     : nothing;
 
+/** @type {Partial<Record<Change["Action"], string>>} */
+const VERBS = { create: "Added", remove: "Removed" };
+
+/** One line for each kind of change, since a first deploy may bring a hundred. @param {import("../types.js").StackPlan["Values"]} [values] */
+export function valueRows({ Changes, Unused, Kept } = { Changes: [], Unused: [], Kept: [] }) {
+  /** @type {Map<string, string[]>} */
+  const groups = new Map();
+  for (const { Name, Action, Source } of Changes) {
+    const what = `${VERBS[Action] ?? "Changed"} ${Source}`.trim();
+    groups.set(what, [...(groups.get(what) ?? []), Name]);
+  }
+  groups.set("Not used by any service", Unused).set("Kept", Kept);
+  const lines = [...groups].filter(([, names]) => names.length);
+  return lines.length
+    ? html`<section id="plan-values" aria-label="Values">
+        <h3>Values</h3>
+        ${lines.map(([what, names]) => html`<p class="note"><strong>${text(what)}</strong>: ${text(names.join(", "))}</p>`)}
+      </section>`
+    : nothing;
+}
+
 const LEVELS = /** @type {const} */ ([
   ["error", "bad"],
   ["warning", "warn"],

@@ -33,6 +33,7 @@ abstract class StackScenes {
           + """
                 FROM_FILE: ${FROM_FILE}
                 TOKEN: ${TOKEN:?}
+                MAIL: ${MAIL:-none}
             db:
               image: db:1
               scale: 0
@@ -66,6 +67,7 @@ abstract class StackScenes {
       browser.open(administrator);
     }
     planWithKeptValues();
+    changeValues();
 
     browser.click("Roll back to revision 1");
     browser.shows(".changes li:has(> [aria-label=remove])", "blog_db");
@@ -115,7 +117,8 @@ abstract class StackScenes {
     browser.shows("#variables", "TOKEN", "missing");
     browser.click("TOKEN");
     browser.paste("swordfish-typed");
-    browser.upload("#upload", Files.writeString(dir.resolve(".env"), "FROM_FILE=swordfish-env"));
+    String env = "FROM_FILE=swordfish-env\nMAIL=on\nSPARE=1";
+    browser.upload("#upload", Files.writeString(dir.resolve(".env"), env));
     browser.shows("[for=source]", ".env");
     browser.click("Plan");
     browser.shows("#files", "keys/db.txt", "missing");
@@ -128,6 +131,7 @@ abstract class StackScenes {
     browser.click("Plan");
     browser.shows("#plan", "secret blog_key", "Env.TOKEN");
     browser.shows("#plan-data", "blog_rows: ");
+    browser.shows("#plan-values", "Added from .env: FROM_FILE, MAIL", "any service: .env:SPARE");
     browser.assertAccessible("stack-plan");
     confirm();
     browser.shows("#revisions", MARKUP, "blog_key", "Env.TOKEN");
@@ -170,6 +174,32 @@ abstract class StackScenes {
     assertThat(browser.text(".changes")).doesNotContain("Env", "blog_key");
     browser.click("Close");
     browser.click("Cancel");
+  }
+
+  /** The second change brings back the value that the first has replaced. */
+  private void changeValues() {
+    browser.click("Edit");
+    browser.click(".env");
+    browser.shows("#kept-lines", "FROM_FILE, MAIL, SPARE, TOKEN");
+    browser.paste("MAIL=queue");
+    browser.assertAccessible("stack-editor-values");
+    browser.click("Plan");
+    browser.shows("#plan-values", "Changed from .env: MAIL", "Kept: FROM_FILE, TOKEN, keys/db.txt");
+    browser.assertAccessible("stack-plan-values");
+    confirm();
+    assertThat(shop.spec("blog_web").toString()).contains("MAIL=queue", "swordfish-env");
+
+    browser.click("Edit");
+    browser.clickAt("#variable-MAIL");
+    browser.paste("on");
+    browser.click("Remove SPARE");
+    browser.clickAt("#confirm");
+    browser.lacks("dialog");
+    browser.click("Plan");
+    browser.shows("#plan-values", "Changed", "MAIL", "Removed", "SPARE");
+    confirm();
+    assertThat(shop.spec("blog_web").toString()).contains("MAIL=on", "swordfish-env");
+    assertThat(answer("stacks/blog/values")).contains("MAIL").doesNotContain("SPARE");
   }
 
   /** Gets the link from the API, because {@code waggle console} would start a JVM. */
