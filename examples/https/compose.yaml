@@ -6,7 +6,7 @@ x-holds-state: &holds-state
 
 services:
   proxy: # loads routes and certificates from api while it runs, and keeps them when api is away
-    image: traefik:v3.7.20
+    image: ${TRAEFIK_IMAGE:-traefik:v3.7.20}
     command: ${ACCESS_LOG:+--accesslog} ${TRAEFIK_ARGS:-} # the later of two values wins
     entrypoint:
       - traefik

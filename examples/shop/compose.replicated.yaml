@@ -1,5 +1,4 @@
 # The same project with PostgreSQL on three machines. Choose it in .env:   COMPOSE_FILE=compose.replicated.yaml
-# Do not choose it with -c: the next deploy without that would go back to the single database.
 # If compose.yaml has taken orders already, follow the steps of guides/failover.md in the manual.
 include: [postgres/compose.yaml]
 

@@ -47,7 +47,7 @@ class PatchIT extends Scenes {
         """
         cd '%s'; home='%s'
         .ci/unpack-debian "$home/ca" forky pebble
-        sed -n 's/^ *image: \\([^ ]*\\).*/\\1/p; s/^FROM \\([a-z]\\)/\\1/p; s/^ARG POSTGRES=//p' examples/{https,postgres}/compose.yaml \\
+        sed -n 's/${TRAEFIK_IMAGE:-//; s/^ *image: \\([^ }]*\\).*/\\1/p; s/^FROM \\([a-z]\\)/\\1/p; s/^ARG POSTGRES=//p' examples/{https,postgres}/compose.yaml \\
           examples/{postgres,shop/site}/Dockerfile | sort -u | xargs integration-tests/tools/stand-in >"$home/images.tar"
         """,
         Shell.ROOT, laptop.run("echo ~"));

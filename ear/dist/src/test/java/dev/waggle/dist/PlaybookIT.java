@@ -35,7 +35,7 @@ class PlaybookIT extends Scenes {
         """
         cd '%s'; home='%s'
         .ci/unpack-debian "$home/ca" forky pebble
-        sed -n 's/^ *image: //p' examples/https/compose.yaml | xargs integration-tests/tools/stand-in >"$home/images.tar"
+        sed -n 's/${TRAEFIK_IMAGE:-//; s/}$//; s/^ *image: //p' examples/https/compose.yaml | xargs integration-tests/tools/stand-in >"$home/images.tar"
         """,
         Shell.ROOT, laptop.run("echo ~"));
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Most examples run only before a release. A tag without a stand-in must fail sooner. */
 class ExampleImagesTest {
   private static final Pattern IMAGE =
-      Pattern.compile("(?m)(?:image: |IMAGE: \"|^FROM |^ARG \\w+=)([\\w/-]+:[\\w.-]+)");
+      Pattern.compile("(?m)(?:image: |_IMAGE:-|IMAGE: \"|^FROM |^ARG \\w+=)([\\w/-]+:[\\w.-]+)");
 
   @Test
   void every_image_of_an_example_has_a_stand_in() throws IOException {

@@ -240,7 +240,7 @@ class ProxyGuideIT {
   void setup_says_what_it_takes_from_a_copy() {
     example.engine(1).run("docker tag traefik:v3.7.20 traefik:v3.99");
     run("rm -r examples; cp -r " + ExampleSwarm.EXAMPLES + "/https copy");
-    run("sed -i 's/traefik:v.*/traefik:v3.99/; s/readtimeout=1h/readtimeout=9h/' copy/*.yaml");
+    run("sed -i 's/traefik:v[0-9.]*/traefik:v3.99/; s/readtimeout=1h/readtimeout=9h/' copy/*.yaml");
     assertThat(run("TRAEFIK_IMAGE=off copy/setup </dev/null")).contains("is ready");
     String proxies = run(PROXIES);
 

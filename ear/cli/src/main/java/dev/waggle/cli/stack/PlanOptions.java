@@ -39,6 +39,9 @@ final class PlanOptions extends ComposeOptions {
   @Option(names = "--empty", paramLabel = "NAME")
   List<String> empty = new ArrayList<>();
 
+  @Option(names = "--set", paramLabel = "NAME")
+  List<String> set = new ArrayList<>();
+
   @Option(names = "--images-from", paramLabel = "STACK")
   @Matches(regex = StackCommand.NAME, expected = "a name from \"waggle stack ls\"")
   Optional<String> imagesFrom = Optional.empty();
@@ -67,7 +70,7 @@ final class PlanOptions extends ComposeOptions {
 
   Project project(Invocation call) {
     Failure.require(
-        Stream.of(build, builds.noBuild, builds.fromRegistry).filter(set -> set).count() < 2,
+        Stream.of(build, builds.noBuild, builds.fromRegistry).filter(isOn -> isOn).count() < 2,
         "use only one of --build, --no-build and --from-registry");
     Failure.require(
         imagesFrom.isEmpty() || !(build || builds.fromRegistry),
@@ -83,12 +86,13 @@ final class PlanOptions extends ComposeOptions {
       Optional<DockerLogins> logins,
       ImageBuilder builder) {
     Terminal terminal = call.terminal();
+    List<Assignment> orders = orders(call.caller().environment());
     String stack = name.orElseGet(() -> nameOf(project, terminal));
     Dialect chosen = dialectOr(api.dialect(stack));
     StackDefaults defaults = api.defaults(stack);
     defaults.kept().ifPresent(kept -> project.environment.prepare(stack, kept, api));
     if (serviceToRun.isEmpty()) {
-      keep(project, defaults, chosen, keep || !empty.isEmpty() || imagesFrom.isPresent());
+      keep(project, defaults, chosen, keep || !orders.isEmpty() || imagesFrom.isPresent());
     }
     project.refuseUnaskedOverride();
     project.alsoBuild(service ->
@@ -124,9 +128,7 @@ final class PlanOptions extends ComposeOptions {
             .withRules(rules.map(Integer::valueOf))
             .withKeep(project.kept().map(KeptValues::inputs).orElse(List.of()))
             .withCheckout(project.checkout())
-            .withSet(
-                Optional.of(empty.stream().map(one -> Assignment.set(one, "")).toList())
-                    .filter(set -> !set.isEmpty()))
+            .withSet(orders.isEmpty() ? Optional.empty() : Optional.of(orders))
             .withImagesFrom(imagesFrom)
             // A leader of 0.6 asks for no consent, and does not know the field.
             .withShareSecrets(
@@ -167,6 +169,17 @@ final class PlanOptions extends ComposeOptions {
                         PrivateInputs.of(project, call.caller(), loaded, chosen)))
                 : Optional.empty()),
         willBuild ? beforeBuild : Optional.empty());
+  }
+
+  /** The value comes from the shell, since other users of the machine can read arguments. */
+  private List<Assignment> orders(Map<String, String> shell) {
+    Failure.require(
+        set.stream().noneMatch(name -> shell.getOrDefault(name, "").isEmpty()),
+        "--set names a variable of the shell: write NAME=VALUE before the command, or use --empty");
+    return Stream.concat(
+            set.stream().map(name -> Assignment.set(name, shell.getOrDefault(name, ""))),
+            empty.stream().map(name -> Assignment.set(name, "")))
+        .toList();
   }
 
   static void keep(Project project, StackDefaults defaults, Dialect dialect, boolean isRequired) {

@@ -133,6 +133,18 @@ class KeepOptionTest {
   }
 
   @Test
+  void a_variable_of_the_shell_can_be_an_order_but_not_an_empty_one() {
+    session.environment.put("PW", "old");
+    assertThat(deploy("--set PW ").set()).contains(List.of(Assignment.set("PW", "old")));
+
+    session.environment.put("PW", "");
+    for (String word : List.of("PW", "WHO", "PW=swordfish")) {
+      assertThat(session.type("deploy --set " + word + " shop")).isEqualTo(2);
+      assertThat(session.err).contains("before the command").doesNotContain("swordfish");
+    }
+  }
+
+  @Test
   void an_optional_file_that_cannot_be_sent_is_refused() throws IOException {
     session.file("big.yaml", FILE.replace("web.env", "[{path: large.env, required: false}]"));
     session.file("large.env", "#".repeat(2 << 20));
