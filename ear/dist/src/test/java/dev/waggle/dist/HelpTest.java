@@ -53,7 +53,7 @@ class HelpTest {
     "stack env '', ls get set unset pull",
     "stack deploy -c some, somefile something",
     "stack deploy --on, --only",
-    "stack plan --e, --env-file --exit-code",
+    "stack plan --ex, --exit-code",
     "stack deploy --resolve-image n, never",
     "top web --, --data-dir --json --limit --node --sort --stack --watch",
     "site '', ls",

@@ -31,9 +31,10 @@ record LoggingShop(FaultSwarm swarm, int manager, String name) {
     deploy(Swarms.present(), variables);
   }
 
+  /** A stack keeps its variables, so this names the defaults, as a job that may go back to them. */
   void deploy(WaggleBuild command, String variables) {
     run(
-        "WAGGLE_HOME=%s %s %s stack deploy --resolve-image never"
+        "WAGGLE_HOME=%s CI=1 REPLICAS=3 COMPOSE_PROFILES=none %s %s stack deploy --resolve-image never"
             .formatted(command.node(), variables, command.script()));
   }
 

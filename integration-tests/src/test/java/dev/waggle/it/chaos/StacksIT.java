@@ -42,8 +42,14 @@ class StacksIT {
   }
 
   @AfterEach
-  void removeStack() {
+  void removeStackAndValues() {
     user.reset();
+    stack
+        .client()
+        .shell(
+            "curl -fsS --noproxy '*' -X DELETE --unix-socket %s http://x/waggle/v1/stacks/s/values"
+                .formatted(stack.client().socket()))
+        .required();
   }
 
   /** Every full build runs this scenario. */
@@ -90,7 +96,7 @@ class StacksIT {
   }
 
   @Test
-  void a_moved_tag_of_a_private_registry_is_deployed_and_rollback_restores_digest_and_secret()
+  void a_moved_tag_of_a_private_registry_is_deployed_and_rollback_restores_only_the_digest()
       throws IOException {
     try (HostRegistries registry = new HostRegistries(user.swarm())) {
       String deploy = "deploy -c secret.yaml -c login.yaml s";
@@ -103,7 +109,7 @@ class StacksIT {
 
       stack.run(0, "", "rollback s");
       assertThat(image()).isEqualTo(pinned);
-      assertThat(stack.inApp("echo $BUILD; " + PASSWORD)).isEqualTo("3\nfirst");
+      assertThat(stack.inApp("echo $BUILD; " + PASSWORD)).isEqualTo("3\nsecond");
     }
   }
 
@@ -145,7 +151,7 @@ class StacksIT {
     user.reset();
     soon(() -> assertThat(stack.run(0, "", search)).contains("app.1 (ended) | no database"));
 
-    stack.run(0, "PASSWORD=first", "deploy" + APP);
+    stack.run(0, "READY=true", "deploy" + APP);
     stack.run(0, "", "down -v --yes --stack s");
     stack.run(0, "PASSWORD=first", "deploy --detach" + APP);
     soon(() -> assertThat(stack.run(0, "", search)).doesNotContain("no database"));
@@ -161,7 +167,7 @@ class StacksIT {
     assertThat(user.docker("service ls -q") + user.docker("secret ls -q")).isEmpty();
 
     stack.run(4, STUCK, "deploy --timeout 3s" + APP);
-    stack.run(0, "PASSWORD=first", "deploy" + APP);
+    stack.run(0, "ROLE=manager", "deploy" + APP);
     stack.run(3, "PASSWORD=second READY=false", "deploy --rollback-on-failure" + APP);
     assertThat(stack.inApp(PASSWORD)).isEqualTo("first");
   }
@@ -177,7 +183,7 @@ class StacksIT {
     }
     try (Background overtaken = stack.start(STUCK + " PASSWORD=second", "deploy" + APP)) {
       awaitRevision(2);
-      stack.run(0, "PASSWORD=third", "deploy" + APP);
+      stack.run(0, "PASSWORD=third ROLE=manager", "deploy" + APP);
       assertThat(overtaken.end()).endsWith("exit 4\n");
     }
     assertThat(stack.inApp(PASSWORD)).isEqualTo("third");

@@ -21,8 +21,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * swarm before and after each command, and checks the rules that all of them keep.
  */
 class BadDayIT {
+  /** A stack keeps its variables, so this names the defaults, as a job that may go back to them. */
   private static final String ENV =
-      "export COMPOSE_FILE=src/test/resources/examples/bad-day.yaml COMPOSE_PROJECT_NAME=shop; ";
+      "export COMPOSE_FILE=src/test/resources/examples/bad-day.yaml COMPOSE_PROJECT_NAME=shop CI=1 DATA=rows STATUS='200 OK'; ";
+
   private static final String DEPLOY =
       " waggle stack deploy --yes --resolve-image never --timeout 3m";
   private static final String ASK_DB =

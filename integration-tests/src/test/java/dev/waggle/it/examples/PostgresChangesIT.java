@@ -106,7 +106,7 @@ class PostgresChangesIT {
           0,
           variables + "sed -i \"s|^ARG POSTGRES=.*|ARG POSTGRES=$POSTGRES|\" postgres/Dockerfile");
       run(0, "sed -i '/keep-image/s/1/2/' postgres/compose.yaml");
-      run(0, variables + "unset PULL_BASE; " + DEPLOY);
+      run(0, variables + "PULL_BASE=true " + DEPLOY);
     }
 
     for (int host : ALL) {

@@ -31,6 +31,10 @@ class SitesIT {
   private static final String APP = DEPLOY + "releases.yaml app";
   private static final String UNDO = " --rollback-on-failure";
 
+  /** A stack keeps its variables, so each release names all, as a job that may go back to them. */
+  private static final String DEFAULTS =
+      "CI=1 SITE=app.test PORT=8000 GUARD=open RELEASE=0 STATUS=200 TO=/page HANG=0 DELAY=0 GRACE=60s WORKER=0";
+
   @AutoClose private static ExampleSwarm example;
   @AutoClose private static Pebble ca;
   private static Terminal first;
@@ -80,9 +84,10 @@ class SitesIT {
 
     assertThat(first.run(3, "PORT=8080" + WIKI))
         .contains("502: wiki_web listens on port 8000, not on 8080");
-    assertThat(first.run(3, "ROUTERS=router" + WIKI))
+    assertThat(first.run(3, "PORT=8000 ROUTERS=router" + WIKI))
         .contains("no route", "traefik.http.router.wiki.rule");
-    assertThat(first.run(3, "NETWORK=other" + WIKI)).contains("add wiki_web to the network web");
+    assertThat(first.run(3, "ROUTERS=routers NETWORK=other" + WIKI))
+        .contains("add wiki_web to the network web");
     first.await("waggle site ls || true", "add wiki_web to the network web");
     assertThat(first.run("waggle stack rollback --yes wiki")).contains("\nhttps://wiki.test  200");
 
@@ -178,7 +183,7 @@ class SitesIT {
   }
 
   private static String variables(String settings) {
-    return "AWAY=" + example.hosts().name(away) + " " + settings;
+    return DEFAULTS + " AWAY=" + example.hosts().name(away) + " " + settings;
   }
 
   private static Terminal client() {

@@ -85,7 +85,7 @@ class StackKeyIT {
                 0,
                 "echo 'alter table orders add if not exists gift text;' >>site/schema.sql; echo Second >>site/index.html; "
                     + DEPLOY))
-        .contains("Keeping from revision 1: ", "has converged", "\nhttps://shop.test  200");
+        .contains("kept: ", "DB_PASSWORD", "has converged", "\nhttps://shop.test  200");
 
     assertThat(page()).contains("Second");
     assertThat(administrator(0, "waggle stack exec -T db psql -U postgres -c '\\d orders'"))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Unhealthy tasks on real engines: which are kept, and which get requests. */
 class UnhealthyIT {
   private static final String ENV =
-      "export COMPOSE_FILE=src/test/resources/examples/outage.yaml COMPOSE_PROJECT_NAME=shop; ";
+      "export COMPOSE_FILE=src/test/resources/examples/outage.yaml COMPOSE_PROJECT_NAME=shop CI=1 LABEL=a=b; ";
   private static final String DEPLOY = " waggle stack deploy --yes --resolve-image never";
 
   @AutoClose private static ExampleSwarm example;

@@ -250,7 +250,7 @@ class FailoverIT {
   @Test
   @Order(11)
   void the_database_becomes_a_single_one_again() throws IOException {
-    move("## Back to a single database", "");
+    move("## Back to a single database", "COMPOSE_FILE=compose.yaml\n");
     gap("the move back", ALL);
     assertThat(shop.run("docker service ls")).doesNotContain("shop_pg");
     broken = false;

@@ -36,12 +36,12 @@ record Changes(Site site, Shop shop, Clients clients) {
     return deploy();
   }
 
-  /** Deploys a new image with a new secret, and rolls back. */
+  /** Deploys a new image with a new secret, and rolls back. The secret stays. */
   String rollback() {
     Release old = shop.release();
     shop.deploy(new Release(shop.nextBuild(), old.token() + 1, old.page()));
     String there = served();
-    shop.rollBack(old);
+    shop.rollBack(new Release(old.build(), old.token() + 1, old.page()));
     return there + ", then " + served();
   }
 

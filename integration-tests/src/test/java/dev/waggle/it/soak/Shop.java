@@ -77,8 +77,9 @@ final class Shop {
         release.variables() + " MODULE=missing", "deploy --yes --rollback-on-failure shop");
   }
 
+  /** As a job, whose return to an earlier build is never taken for an old copy. */
   private Command.Answer stack(String more, String words) {
-    return site.waggle(variables + " " + more, "stack " + words);
+    return site.waggle(variables + " CI=1 " + more, "stack " + words);
   }
 
   /** The machine of each running task of a service, by the task's id. */

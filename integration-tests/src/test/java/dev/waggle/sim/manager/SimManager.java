@@ -302,8 +302,7 @@ public final class SimManager {
     StringBuilder line = new StringBuilder("proposes");
     tx.changes().stream()
         .limit(6)
-        .forEach(
-            c -> line.append(' ').append(c.ref().kind()).append(' ').append(c.ref().key(), 0, 8));
+        .forEach(c -> line.append(" %s %.8s".formatted(c.ref().kind(), c.ref().key())));
     world.trace().line(host.name(), line + " (" + tx.changes().size() + ")");
   }
 
