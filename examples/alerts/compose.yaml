@@ -67,7 +67,7 @@ volumes: {prometheus: {}, alertmanager: {}}
 
 secrets:
   config: {environment: ALERTS_CONFIG}
-  # The next setup reads its earlier choices from these.
+  # These make them secret values of the stack, from which the next setup reads its earlier choices.
   receiver: {environment: ALERTS_RECEIVER}
   heartbeat: {environment: HEARTBEAT}
 
