@@ -1,11 +1,15 @@
 package dev.waggle.model.values;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,6 +27,8 @@ public final class EnvText {
   private static final Pattern KEY =
       Pattern.compile("(?:export\\h++)?(" + NAME + ")\\h*+(?:([=:])\\h*+|(?![^\n]))");
   private static final Pattern RAW_KEY = Pattern.compile("([^=\\s\\x00]++)(?:(=)|(?![^\n]))");
+  private static final Pattern EXPORT = Pattern.compile("export\\h++(?![=:])");
+  private static final Pattern LINE_END = Pattern.compile("[ \\t]*?(?:( #)|(?![^\n]))");
   private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(0[0-3][0-7]{2}|.)");
 
   /**
@@ -104,20 +110,18 @@ public final class EnvText {
       if (value == null) {
         from += text.startsWith("\n", from) ? 1 : 0;
       } else {
-        addReferred(value, added, out);
+        add(references(value), added, out);
         out.append(
             value.equals(old.get(line.name()))
                 ? text.substring(line.start(), line.end())
-                : format(line.name(), value));
+                : rewritten(line, value));
       }
     }
     out.append(text, from, text.length());
     if (!added.isEmpty() && !out.isEmpty() && out.charAt(out.length() - 1) != '\n') {
       out.append('\n');
     }
-    for (String name : List.copyOf(added.keySet())) {
-      add(name, added, out);
-    }
+    add(List.copyOf(added.keySet()), added, out);
     return out.toString();
   }
 
@@ -130,15 +134,32 @@ public final class EnvText {
         .toList();
   }
 
-  /** A line sees only those above it. */
-  private void addReferred(String value, Map<String, String> added, StringBuilder out) {
-    references(value).forEach(name -> add(name, added, out));
+  /** What follows the old value on its line must not become a part of the new one. */
+  private String rewritten(Line line, String value) {
+    Matcher export = EXPORT.matcher(text).region(line.start(), line.end());
+    String written =
+        (!raw && export.lookingAt() ? export.group() : "") + format(line.name(), value);
+    Matcher rest = LINE_END.matcher(text).region(line.end(), text.length());
+    if (!rest.lookingAt() || (rest.group(1) != null && value.equals(BARE))) {
+      return written + "\n";
+    }
+    return rest.group(1) != null && value.isEmpty() ? written + "''" : written;
   }
 
-  private void add(String name, Map<String, String> added, StringBuilder out) {
-    String value = added.remove(name);
-    if (value != null) {
-      out.append(format(name, value)).append('\n');
+  /** Writes those that are new, each below the new ones that it refers to. */
+  private void add(List<String> names, Map<String, String> added, StringBuilder out) {
+    Deque<String> next = new ArrayDeque<>(names);
+    Set<String> opened = new HashSet<>();
+    while (!next.isEmpty()) {
+      String name = next.pop();
+      String value = added.get(name);
+      if (value != null && opened.add(name)) {
+        next.push(name);
+        references(value).stream().filter(other -> !opened.contains(other)).forEach(next::push);
+      } else if (value != null) {
+        added.remove(name);
+        out.append(format(name, value)).append('\n');
+      }
     }
   }
 
@@ -153,11 +174,15 @@ public final class EnvText {
       return name + "=" + value;
     }
     // Other programs that read the file do not know $$, but they know single quotes.
-    return value.replace("$$", "").matches("[^$'\\\\\r\n]*")
+    return value.replace("$$", "").matches("[^$'\\\\\r\n\0]*")
         ? name + "='" + literal(value) + "'"
         : name
             + "=\""
-            + value.replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n").replace("\r", "\\r")
+            + value
+                .replaceAll("[\\\\\"]", "\\\\$0")
+                .replace("\n", "\\n")
+                .replace("\r", "\\r")
+                .replace("\0", "\\0000")
             + '"';
   }
 

@@ -19,6 +19,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -138,10 +139,33 @@ public final class ValueSheet {
         : Optional.of(render(path, layout));
   }
 
+  /**
+   * The env files that would not be read back as their values, such as a raw one with two lines in
+   * a value.
+   */
+  public List<String> unwritableFiles() {
+    return layouts.entrySet().stream()
+        .filter(one -> written(one.getKey(), one.getValue()).isEmpty())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   private Payload render(String path, EnvLayout layout) {
-    EnvText text = layout.role().parse(layout.text()).orElseThrow();
+    return written(path, layout).orElse(layout.text());
+  }
+
+  /** The values matter more than the comments. */
+  private Optional<Payload> written(String path, EnvLayout layout) {
     Map<String, String> lines = lines(path);
-    return text.values().equals(lines) ? layout.text() : StackValue.content(text.with(lines));
+    Predicate<Payload> isRight =
+        bytes -> layout.role().parse(bytes).map(EnvText::values).equals(Optional.of(lines));
+    return isRight.test(layout.text())
+        ? Optional.of(layout.text())
+        : Stream.of(layout.text(), StackValue.content(""))
+            .flatMap(bytes -> layout.role().parse(bytes).stream())
+            .map(text -> StackValue.content(text.with(lines)))
+            .filter(isRight)
+            .findFirst();
   }
 
   /** Gives an env file these comments and this order, and changes no value. */
@@ -172,9 +196,16 @@ public final class ValueSheet {
         });
   }
 
-  /** Gives a key new content, or none. */
+  /** Gives a key new content, or none. What an administrator has kept for secrets stays so. */
   public void set(ValueKey key, Optional<Payload> content, boolean byKey) {
-    put(key, content.map(bytes -> new StackValue(key, bytes, "", Instant.EPOCH, byKey, List.of())));
+    List<String> secrets =
+        byKey
+            ? List.of()
+            : get(key)
+                .or(() -> key.isShell() ? variable(key.name()) : Optional.empty())
+                .map(StackValue::secrets)
+                .orElse(List.of());
+    put(key, content.map(bytes -> new StackValue(key, bytes, "", Instant.EPOCH, byKey, secrets)));
   }
 
   /** The same for a value that has its author already. It ends a pending one. */
@@ -212,6 +243,13 @@ public final class ValueSheet {
     if (replaced.size() > MAX_REPLACED) {
       replaced.removeFirst();
     }
+  }
+
+  /** The same for those of these values that the sheet no longer has. */
+  public void retireMissing(List<StackValue> older) {
+    older.stream()
+        .filter(old -> !digestOf(get(old.key())).equals(digestOf(Optional.of(old))))
+        .forEach(this::retire);
   }
 
   public boolean wasReplaced(String digest) {
@@ -268,7 +306,17 @@ public final class ValueSheet {
       Set<ValueKey> seen = new HashSet<>();
       undo.removeIf(
           old -> old.revision() <= lastGood || old.revision() >= revision || !seen.add(old.key()));
+      // Going back from a failure leaves nothing to undo, and no room for two more copies.
+      ValueSheet now = new ValueSheet(next);
+      Set<ValueKey> restored =
+          undo.stream()
+              .filter(old ->
+                  now.pending.containsKey(old.key())
+                      && now.digestOf(old.value()).equals(now.digestOf(now.get(old.key()))))
+              .map(RevisedValue::key)
+              .collect(Collectors.toSet());
       changes.forEach(old -> undo.add(new RevisedValue(old.key(), old.value(), revision)));
+      undo.removeIf(old -> restored.contains(old.key()));
     }
     return next.withUndo(undo)
         .withValues(

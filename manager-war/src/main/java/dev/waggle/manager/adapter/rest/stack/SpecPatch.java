@@ -6,7 +6,9 @@ import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,16 @@ final class SpecPatch {
     Object patched = patch("", tree(stored), tree(from), tree(to));
     return EngineJson.api()
         .fromJson(EngineJson.api().toJson(Objects.requireNonNull(patched)), ServiceSpec.class);
+  }
+
+  /** A variable that runs as the files give it stays, also if the stored spec lags behind them. */
+  static ServiceSpec keepingEnv(ServiceSpec stored, ServiceSpec running, ServiceSpec written) {
+    TaskSpec task = written.taskTemplateOrEmpty();
+    List<String> others = new ArrayList<>(task.containerOrEmpty().env().orElse(List.of()));
+    others.removeAll(running.taskTemplateOrEmpty().containerOrEmpty().env().orElse(List.of()));
+    ContainerSpec without =
+        task.containerOrEmpty().withEnv(task.containerOrEmpty().env().map(_ -> others));
+    return apply(stored, written.withTaskTemplate(task.withContainerSpec(without)), written);
   }
 
   /** A revision's spec names the versions of its secrets and configs. These get their newest. */

@@ -96,16 +96,29 @@ public final class StackRollback {
 
   private UnaryOperator<DesiredStack> patch(
       ValueRollback values, StackRevision target, StackRevision origin) {
-    ValueSheet ran = new ValueSheet(new RevisionValues(stack).at(origin));
+    RevisionValues revisions = new RevisionValues(stack);
+    ValueSheet ran = new ValueSheet(revisions.at(origin.number()));
     LoadedStack then = ValueSources.load(stack, origin, ran);
     values.restoreImages(ran, then.uses());
+    if (values.undoesOneChange()
+        && hasSameCode(
+            origin,
+            target,
+            SpecPatch.changedPayloads(
+                then, ValueSources.load(stack, origin, values.valuesFor(ran, then.uses()))))) {
+      values.undoNewest();
+    }
     ValueSheet today = values.valuesFor(ran, then.uses());
     LoadedStack now = ValueSources.load(stack, origin, today);
-    List<PayloadSpec> changed = SpecPatch.changedPayloads(then, now);
-    if (values.undoesOneChange() && hasSameCode(origin, target, changed)) {
-      values.undoNewest();
-      return UnaryOperator.identity();
-    }
+    // A service that --only has left out may have run with the values from before it.
+    List<LoadedStack> earlier = new ArrayList<>(List.of(then));
+    stack.revisions().stream()
+        .filter(one ->
+            one.number() <= origin.number()
+                && one.source().filter(KeptSource::isPartial).isPresent())
+        .map(
+            one -> ValueSources.load(stack, origin, new ValueSheet(revisions.at(one.number() - 1))))
+        .forEach(earlier::add);
     now.notes().stream()
         .filter(note -> note.isError() && !then.notes().contains(note))
         .findFirst()
@@ -123,7 +136,7 @@ public final class StackRollback {
           new KeyValues(stack, new ValueUses(today, now.uses(), now.supplies()))
               .guardOfAdministrator(loaded, () -> Evidence.NONE);
     }
-    return wanted -> patched(wanted, origin, then, now, changed);
+    return wanted -> patched(wanted, origin, earlier, now);
   }
 
   /** Whether the newest revision differs from the target only by what values give. */
@@ -146,11 +159,13 @@ public final class StackRollback {
   }
 
   private DesiredStack patched(
-      DesiredStack wanted,
-      StackRevision origin,
-      LoadedStack then,
-      LoadedStack now,
-      List<PayloadSpec> changed) {
+      DesiredStack wanted, StackRevision origin, List<LoadedStack> earlier, LoadedStack now) {
+    LoadedStack then = earlier.getFirst();
+    List<PayloadSpec> changed =
+        earlier.stream()
+            .flatMap(old -> SpecPatch.changedPayloads(old, now).stream())
+            .distinct()
+            .toList();
     List<ServiceSpec> services = new ArrayList<>();
     List<Note> notes = new ArrayList<>();
     for (ServiceSpec spec : wanted.services()) {
@@ -160,7 +175,19 @@ public final class StackRollback {
         services.add(spec);
         continue;
       }
-      services.add(SpecPatch.apply(spec, from.get(), to.get()));
+      ServiceSpec patched = spec;
+      for (LoadedStack old : earlier) {
+        patched =
+            SpecPatch.apply(patched, old.service(spec.nameOrEmpty()).orElse(to.get()), to.get());
+      }
+      // The revisions from before --only may be gone.
+      if (wanted.target().equals(Optional.of(origin))
+          && stack.service(spec.nameOrEmpty()).isPresent()) {
+        patched =
+            SpecPatch.keepingEnv(
+                patched, stack.service(spec.nameOrEmpty()).orElseThrow().spec(), to.get());
+      }
+      services.add(patched);
       if (!Specs.mounts(from.get()).equals(Specs.mounts(to.get()))
           || !from.get().taskNetworks().equals(to.get().taskNetworks())) {
         notes.add(

@@ -123,12 +123,8 @@ public record ValueChange(
   private static void requireDeployed(
       Stack stack, StackRevision origin, ServiceSpec written, ValueSheet values) {
     String service = written.nameOrEmpty();
-    stack.revisions().stream()
-        .filter(one ->
-            one.number() <= origin.number()
-                && one.source().isPresent()
-                && !one.leftOver().contains(service))
-        .findFirst()
+    stack
+        .originOf(origin, service)
         .filter(last -> !last.equals(origin))
         .flatMap(last -> ValueSources.load(stack, last, values).service(service))
         .filter(deployed -> !deployed.equals(written))
@@ -166,7 +162,16 @@ public record ValueChange(
       return writes.deploy(files.orElseThrow(), desired());
     }
     writes.proposals().submit(values.update().alone());
-    return new StackDeployed(stack.newestNumber(), false, values.notes(), Optional.empty());
+    // A request that is sent again finds its values in place, but their rollout is still its own.
+    boolean isRepeated =
+        stack
+            .newest()
+            .map(StackRevision::check)
+            .filter(check ->
+                files.flatMap(one -> one.request().check()).equals(Optional.of(check))
+                    && !check.isEmpty())
+            .isPresent();
+    return new StackDeployed(stack.newestNumber(), isRepeated, values.notes(), Optional.empty());
   }
 
   /** The other services stay as they run, also if somebody has scaled them. */

@@ -7,6 +7,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.values.Assignment;
 import dev.waggle.model.values.EnvText;
 import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.RevisedValue;
@@ -17,6 +18,7 @@ import dev.waggle.model.values.ValueUse;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ final class MergeReport {
   private final ValueSheet sheet;
   private final DeployRequest request;
   private final Map<ValueKey, String> sources = new HashMap<>();
+  private final Set<ValueKey> unknown = new HashSet<>();
   private final Set<String> keptFiles = new TreeSet<>();
   private final Map<ValueKey, Optional<StackValue>> behind = new TreeMap<>();
   private final List<Note> notes = new ArrayList<>();
@@ -47,6 +50,14 @@ final class MergeReport {
 
   void given(ValueKey key, String source) {
     sources.put(key, source);
+  }
+
+  /** Who settles a pending value need not know it, or the one that stays. */
+  void ordered(ValueKey key, Assignment.Verb verb) {
+    given(key, verb == Assignment.Verb.ACCEPT ? "that was pending" : "by this command");
+    if (verb != Assignment.Verb.SET) {
+      unknown.add(key);
+    }
   }
 
   void keptFile(String path) {
@@ -91,11 +102,18 @@ final class MergeReport {
       ValueUses uses, boolean isKey, Optional<Map<String, Map<String, String>>> record) {
     noteOldCopies(uses);
     noteNoEffect(uses);
+    for (String path : sheet.unwritableFiles()) {
+      error(
+          "%s cannot hold these values, as its service reads it: write each as NAME=VALUE on one line"
+              .formatted(path));
+    }
     pendingNotes(sheet).forEach(notes::add);
     ValueUpdate update =
         ValueUpdate.of(sheet, key -> sources.getOrDefault(key, ""), isKey)
             .naming(kept(uses), unused(uses));
-    return new MergedValues(update, List.copyOf(notes), uses, Set.copyOf(sources.keySet()), record);
+    Set<ValueKey> given = new HashSet<>(sources.keySet());
+    given.removeAll(unknown);
+    return new MergedValues(update, List.copyOf(notes), uses, given, record);
   }
 
   private List<String> kept(ValueUses uses) {

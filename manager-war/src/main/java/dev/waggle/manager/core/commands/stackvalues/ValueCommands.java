@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.commands.stackvalues;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.waggle.manager.core.deciders.stack.RevisionValues;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Draft;
@@ -14,7 +12,6 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.PayloadOrigin;
-import dev.waggle.model.values.EnvText;
 import dev.waggle.model.values.FileRole;
 import dev.waggle.model.values.StackValue;
 import dev.waggle.model.values.ValueKey;
@@ -57,8 +54,9 @@ public final class ValueCommands {
         continue;
       }
       if (supply.input().kind() == Input.Kind.VARIABLE) {
-        Payload template = StackValue.content(EnvText.template(new String(data.bytes(), UTF_8)));
-        sheet.variable(name).ifPresent(old -> replace(sheet, old, template));
+        sheet
+            .variable(name)
+            .ifPresent(old -> replace(sheet, old, ValueOrders.template(sheet, old.key(), data)));
       } else {
         Optional<FileRole> role = sheet.role(name);
         StackValue file =
@@ -67,11 +65,12 @@ public final class ValueCommands {
         sheet.get(file.key()).ifPresent(old -> replace(sheet, old, data));
       }
     }
+    sheet.retireMissing(sheet.base().values());
     ValueUpdate.of(sheet, _ -> "", false).write(draft, context, 0);
   }
 
   private static void replace(ValueSheet sheet, StackValue old, Payload content) {
-    sheet.retire(old);
+
     sheet.put(
         old.key(), Optional.of(old.withContent(content).withAt(Instant.EPOCH).withByKey(false)));
   }

@@ -74,7 +74,7 @@ record ValueOrders(Stack stack, ValueSheet sheet, DeployRequest request, boolean
     boolean hasLine = lines.stream().anyMatch(key -> sheet.hasVariables(key.file()));
     for (ValueKey key : targets) {
       Optional<StackValue> old = sheet.get(key);
-      Payload content = key.isWholeFile() ? value : template(key, value);
+      Payload content = key.isWholeFile() ? value : template(sheet, key, value);
       old.ifPresent(sheet::retire);
       // A key does not take over what is an administrator's.
       if (isKey
@@ -93,7 +93,7 @@ record ValueOrders(Stack stack, ValueSheet sheet, DeployRequest request, boolean
     return targets;
   }
 
-  private Payload template(ValueKey key, Payload value) {
+  static Payload template(ValueSheet sheet, ValueKey key, Payload value) {
     String text = new String(value.bytes(), UTF_8);
     if (text.contains("\0") || !StackValue.content(text).equals(value)) {
       throw badParameter(
@@ -156,9 +156,14 @@ record ValueOrders(Stack stack, ValueSheet sheet, DeployRequest request, boolean
     return new ValueKey(file, name);
   }
 
+  /** Then the plan has found the name, and this may be the request's second copy. */
+  private boolean isPlanned() {
+    return request.check().isPresent();
+  }
+
   private List<ValueKey> unset(String name) {
     List<ValueKey> keys = existing(name);
-    if (keys.isEmpty()) {
+    if (keys.isEmpty() && !isPlanned()) {
       throw badParameter(
           "stack %s has no value %s: choose one from \"waggle stack env ls\""
               .formatted(stack.name(), name));
@@ -172,7 +177,7 @@ record ValueOrders(Stack stack, ValueSheet sheet, DeployRequest request, boolean
 
   private List<ValueKey> settle(String name, boolean isAccepted) {
     List<ValueKey> keys = matching(name, sheet.pending().keySet().stream());
-    if (keys.isEmpty()) {
+    if (keys.isEmpty() && !(isPlanned() && (!isAccepted || !existing(name).isEmpty()))) {
       throw badParameter(
           "stack %s has no pending value %s: choose one from \"waggle stack env ls\""
               .formatted(stack.name(), name));

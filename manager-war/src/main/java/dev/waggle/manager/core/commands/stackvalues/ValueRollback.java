@@ -28,6 +28,7 @@ public final class ValueRollback {
   private final Stack stack;
   private final StackRevision target;
   private final ValueSheet sheet;
+  private final boolean hasFailed;
   private final boolean restoresWhatRan;
 
   /**
@@ -38,9 +39,9 @@ public final class ValueRollback {
     this.target = target;
     sheet = new ValueSheet(stack.values());
     StackRevision newest = stack.newest().orElseThrow();
-    boolean hasFailed = isAutomatic || !newest.isGood();
+    hasFailed = isAutomatic || !newest.isGood();
     long good = stack.goodBefore(newest.number());
-    restoresWhatRan = hasFailed && target.number() >= good;
+
     if (hasFailed) {
       undo(Math.max(good, target.number()));
       for (RevisedValue brought : sheet.changes()) {
@@ -49,6 +50,13 @@ public final class ValueRollback {
             .put(brought.key(), new RevisedValue(brought.key(), brought.value(), newest.number()));
       }
     }
+    // A secret that was replaced by hand meanwhile is no part of the failed release.
+    restoresWhatRan =
+        hasFailed
+            && target.number() == good
+            && sheet.all().stream()
+                .noneMatch(value ->
+                    !value.secrets().isEmpty() && value.at().isAfter(target.summary().createdAt()));
   }
 
   private void undo(long after) {
@@ -62,10 +70,11 @@ public final class ValueRollback {
     return restoresWhatRan || sheet.base().equals(StackValues.none(stack.name()));
   }
 
-  /** Whether the rollback undoes one revision, and that has changed values. */
+  /** Whether the rollback undoes one revision that has worked, and has changed values. */
   public boolean undoesOneChange() {
     List<StackRevision> all = stack.revisions();
-    return all.size() > 1
+    return !hasFailed
+        && all.size() > 1
         && all.get(1).equals(target)
         && sheet.base().undo().stream().anyMatch(old -> old.revision() == stack.newestNumber());
   }

@@ -13,13 +13,16 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.StackValues;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.values.RevisedValue;
+import dev.waggle.model.values.StackValue;
 import dev.waggle.model.values.ValueKey;
 import dev.waggle.model.values.ValuePlan;
 import dev.waggle.model.values.ValueSheet;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The values that a request leads to.
@@ -41,27 +44,27 @@ public record ValueUpdate(
 
   static ValueUpdate of(ValueSheet sheet, Function<ValueKey, String> source, boolean byKey) {
     ValueSheet first = new ValueSheet(sheet.base());
-    List<ValuePlan.Change> lines = new ArrayList<>();
+    Set<ValuePlan.Change> lines = new LinkedHashSet<>();
     for (RevisedValue old : sheet.changes()) {
-      boolean exists = sheet.get(old.key()).isPresent();
+      ValueKey key = old.key();
+      boolean isVariable = key.isShell() || sheet.hasVariables(key.file());
+      Optional<StackValue> was =
+          old.value().or(() -> isVariable ? first.variable(key.name()) : Optional.empty());
+      Optional<StackValue> now = key.isShell() ? sheet.variable(key.name()) : sheet.get(key);
+      StackPlan.Action action =
+          now.isEmpty()
+              ? StackPlan.Action.REMOVE
+              : was.isEmpty() ? StackPlan.Action.CREATE : StackPlan.Action.UPDATE;
       // A variable that only moves from a shell into its line stays what it was.
-      if (exists || !old.key().isShell() || sheet.variable(old.key().name()).isEmpty()) {
-        boolean existed =
-            old.value().isPresent()
-                || ((old.key().isShell() || sheet.hasVariables(old.key().file()))
-                    && first.variable(old.key().name()).isPresent());
-        StackPlan.Action action =
-            !exists
-                ? StackPlan.Action.REMOVE
-                : existed ? StackPlan.Action.UPDATE : StackPlan.Action.CREATE;
-        lines.add(new ValuePlan.Change(old.key().shortName(), action, source.apply(old.key())));
+      if (!key.isShell() || !sheet.digestOf(was).equals(sheet.digestOf(now))) {
+        lines.add(new ValuePlan.Change(key.shortName(), action, source.apply(key)));
       }
     }
     return new ValueUpdate(
         sheet.base(),
         sheet.toValues(),
         sheet.changes(),
-        new ValuePlan(lines, List.of(), List.of()),
+        new ValuePlan(List.copyOf(lines), List.of(), List.of()),
         byKey);
   }
 
@@ -131,8 +134,8 @@ public record ValueUpdate(
   }
 
   private void requireRoom(ClusterState state, StackValues next) {
-    long size = Contents.size(next);
-    if (size <= Contents.size(before) && !before.id().isEmpty()) {
+    long size = size(next);
+    if (size <= size(before) && !before.id().isEmpty()) {
       return;
     }
     if (next.values().size() > MAX_VALUES || size > MAX_BYTES) {
@@ -143,11 +146,23 @@ public record ValueUpdate(
     List<StackValues> others =
         state.stackValues().stream().filter(one -> !one.stack().equals(next.stack())).toList();
     if (others.size() >= MAX_STACKS
-        || size + others.stream().mapToLong(Contents::size).sum() > MAX_SWARM_BYTES) {
+        || size + others.stream().mapToLong(ValueUpdate::size).sum() > MAX_SWARM_BYTES) {
       throw RejectedException.badParameter(
           "the swarm holds the values of %s stacks, with %s in all: remove those of old stacks with \"waggle stack down -v --stack NAME\""
               .formatted(MAX_STACKS, Words.bytes(MAX_SWARM_BYTES)));
     }
+  }
+
+  /** {@link Contents#size} counts no payloads. */
+  private static long size(StackValues all) {
+    Stream<StackValue> values =
+        Stream.concat(
+            all.values().stream(),
+            Stream.concat(all.undo().stream(), all.pending().stream())
+                .flatMap(one -> one.value().stream()));
+    return Contents.size(all)
+        + values.mapToLong(value -> value.content().size()).sum()
+        + all.layouts().values().stream().mapToLong(layout -> layout.text().size()).sum();
   }
 
   @Override

@@ -36,11 +36,13 @@ import java.util.stream.Collectors;
 public record RevisionValues(Stack stack) {
   /** A secret counts with its current content, since somebody may have replaced it. */
   StackValues current() {
-    return fold(stack.newestNumber(), latest());
+    ValueSheet sheet = new ValueSheet(fold(stack.newestNumber(), latest()));
+    sheet.retireMissing(at(stack.newestNumber()).values());
+    return sheet.toValues();
   }
 
-  public StackValues at(StackRevision revision) {
-    return fold(revision.number(), List.of());
+  public StackValues at(long revision) {
+    return fold(revision, List.of());
   }
 
   /** What fills the secrets and configs, by the newest revision that says so. */
@@ -90,12 +92,15 @@ public record RevisionValues(Stack stack) {
       if (kept != null && revision.number() <= last) {
         ValueSheet ran = read(revision, kept, withCurrentSecrets.contains(revision));
         ValueSheet sheet = new ValueSheet(kept.isPartial() ? values : values.withLayouts(Map.of()));
-        if (!kept.isPartial()) {
-          sheet.all().stream()
-              .map(StackValue::key)
-              .filter(key -> ran.get(key).isEmpty())
-              .forEach(key -> sheet.put(key, Optional.empty()));
-        }
+        // With --only it lacks the others' files. A rollback ends the variables of what it undoes.
+        boolean isRollback = revision.summary().target().isPresent();
+        sheet.all().stream()
+            .map(StackValue::key)
+            .filter(key ->
+                !kept.isPartial()
+                    || (key.isShell() ? isRollback : ran.role(key.file()).isPresent()))
+            .filter(key -> ran.get(key).isEmpty())
+            .forEach(key -> sheet.put(key, Optional.empty()));
         ran.toValues().layouts().forEach((path, one) -> sheet.layOut(path, one.role(), one.text()));
         boolean isOnPurpose = revision.summary().origin() == RevisionSummary.Origin.DEPLOY;
         ran.all().forEach(value -> take(sheet, value, isOnPurpose));

@@ -124,14 +124,19 @@ public record Stack(ClusterState state, String name) {
 
   /** The revision with the files that this one was made from. A state that was found has none. */
   public Optional<StackRevision> originOf(StackRevision revision) {
-    if (revision.source().isPresent()) {
+    return originOf(revision, "");
+  }
+
+  /** The same for one service, which a deploy may have left out. */
+  public Optional<StackRevision> originOf(StackRevision revision, String service) {
+    if (revision.source().isPresent() && !revision.leftOver().contains(service)) {
       return Optional.of(revision);
     }
     long from = revision.summary().target().orElse(revision.number() - 1);
     return revisions().stream()
         .filter(one -> one.number() <= from)
         .findFirst()
-        .flatMap(this::originOf);
+        .flatMap(earlier -> originOf(earlier, service));
   }
 
   /** The number of the newest revision before this one that has worked, or else 0. */

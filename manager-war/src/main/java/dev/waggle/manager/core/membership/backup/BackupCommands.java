@@ -96,6 +96,15 @@ public final class BackupCommands {
   /** Records the time at which the restored manager began to lead. Idempotent. */
   public static Command<ClusterId> recordRestore() {
     return (draft, context) -> {
+      if (draft
+          .state()
+          .cluster()
+          .flatMap(one -> one.bookkeeping().restoration())
+          .filter(was -> was.restoredAt().isEmpty())
+          .isPresent()) {
+        // A checkout's record from after the backup must not make its values pass for old copies.
+        draft.state().stackValues().forEach(values -> draft.put(values.withId(context.freshId())));
+      }
       Restorations.update(
           draft,
           was -> was.withRestoredAt(was.restoredAt().or(() -> Optional.of(context.wallClock()))));

@@ -5,10 +5,13 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -82,8 +85,16 @@ public record SpecWrite(
   /** A write of the previous spec, which the service must have. */
   public static SpecWrite ofPrevious(
       Cause cause, Draft draft, DecisionContext context, Service service, Optional<String> auth) {
+    ServiceSpec previous = service.previousSpec().orElseThrow();
+    ServiceSpec withNewSecrets = PayloadReferences.withNewestSecrets(draft.state(), previous);
+    // A replaced password returns only if its update has not worked, or has changed nothing else.
+    boolean keepsSecrets =
+        cause == Cause.ROLLBACK
+            && service.updateStatus().map(UpdateStatus::state).orElse(UpdateState.COMPLETED)
+                == UpdateState.COMPLETED
+            && !withNewSecrets.equals(service.spec());
     return new SpecWrite(
-        cause, draft, context, service, service.previousSpec().orElseThrow(), auth);
+        cause, draft, context, service, keepsSecrets ? withNewSecrets : previous, auth);
   }
 
   /** A write that creates the service. */

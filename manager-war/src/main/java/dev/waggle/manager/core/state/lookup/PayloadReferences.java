@@ -4,6 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.container.ConfigReference;
@@ -74,6 +75,19 @@ public final class PayloadReferences {
         spec,
         orNamed(name -> state.secretNamed(name).map(Secret::key)),
         orNamed(name -> state.configNamed(name).map(Config::key)));
+  }
+
+  /** Gives each secret that has been replaced the id of its newest version. */
+  public static ServiceSpec withNewestSecrets(ClusterState state, ServiceSpec spec) {
+    return mapIds(
+        spec,
+        (id, _) ->
+            id.flatMap(key -> state.secrets().get(new SecretId(key)))
+                .filter(Secret::isSuperseded)
+                .flatMap(old -> state.secretNamed(old.name()))
+                .map(Secret::key)
+                .or(() -> id),
+        (id, _) -> id);
   }
 
   /** Sets the ids of the secrets and configs that the maps have by name. */

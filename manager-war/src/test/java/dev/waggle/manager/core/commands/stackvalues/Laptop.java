@@ -38,6 +38,10 @@ final class Laptop {
   final List<String> committed = new ArrayList<>();
   Optional<ValueRecord> record = Optional.empty();
   boolean isJob;
+  boolean isConsole;
+
+  /** As if each first answer were lost. */
+  boolean sendsTwice;
 
   /** The notes of the last request, or its refusal. */
   String said = "";
@@ -82,7 +86,10 @@ final class Laptop {
     DeployRequest request =
         options.apply(
             DeployRequest.of(KeptSource.NONE.source().withFiles(sent).withVariables(shell))
-                .withCheckout(Optional.of(new Checkout(record, committed, isJob, ""))));
+                .withCheckout(
+                    isConsole
+                        ? Optional.empty()
+                        : Optional.of(new Checkout(record, committed, isJob, ""))));
     shell.clear();
     return write(
         () -> writes.plan(load(request)), check -> writes.deploy(load(request.withCheck(check))));
@@ -141,7 +148,12 @@ final class Laptop {
       StackPlan answer = plan.get().stack();
       said = EngineJson.api().toJson(answer);
       planned = answer.values();
-      record = write.apply(Optional.of(answer.check())).record().or(() -> record);
+      StackDeployed done = write.apply(Optional.of(answer.check()));
+      if (sendsTwice) {
+        before = shop.world.state();
+        assertThat(write.apply(Optional.of(answer.check())).changed()).isEqualTo(done.changed());
+      }
+      record = done.record().or(() -> record);
       return true;
     } catch (RejectedException refused) {
       said = refused.getMessage();

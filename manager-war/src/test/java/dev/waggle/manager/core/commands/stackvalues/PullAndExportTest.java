@@ -1,53 +1,15 @@
 package dev.waggle.manager.core.commands.stackvalues;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.model.values.Assignment;
-import dev.waggle.model.values.Checkout;
-import dev.waggle.model.values.FileRole;
-import dev.waggle.model.values.PulledFile;
-import dev.waggle.model.values.StackValue;
-import dev.waggle.model.values.ValueContents;
 import dev.waggle.model.values.ValueKey;
-import dev.waggle.model.values.ValueRecord;
-import dev.waggle.model.values.ValueSheet;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What leaves the swarm, and what a deploy of it changes. */
 class PullAndExportTest extends Team {
-  private final Map<String, PulledFile> pulled = new HashMap<>();
-
-  private void pull(Laptop laptop) {
-    ValueSheet sheet =
-        EngineJson.api()
-            .fromJson(
-                EngineJson.api().toJsonBytes(laptop.stacks.valueContents("shop")),
-                ValueContents.class)
-            .sheet();
-    var base = new Checkout(laptop.record, List.of(), false, "").digestsFor(sheet.base());
-    var digests = new HashMap<>(base);
-    Map.of(".env", FileRole.VARIABLES, "key.txt", FileRole.SECRET)
-        .forEach((path, role) -> {
-          PulledFile file =
-              new PulledFile.Merge(sheet, base, (_, _) -> false)
-                  .of(
-                      path,
-                      role,
-                      true,
-                      Optional.ofNullable(laptop.files.get(path)).map(StackValue::content));
-          laptop.with(path, new String(file.content().orElseThrow().bytes(), UTF_8));
-          digests.put(path, file.digests());
-          pulled.put(path, file);
-        });
-    laptop.record = Optional.of(new ValueRecord(sheet.base().id(), sheet.base().serial(), digests));
-  }
 
   private void assertNothingToDeploy(Laptop laptop) {
     long revision = shop.stack().newestNumber();
