@@ -142,7 +142,9 @@ final class Project implements Sources {
         request.withEnvFiles(request.envFiles().isEmpty() ? names.envFiles() : request.envFiles());
     OverrideFile override = new OverrideFile(new Git(caller, directory), names, environment.name);
     Set<String> defined = ComposeLoader.fileVariables(dialect, request, this).keySet();
-    Predicate<String> isSet = name -> defined.contains(name) || caller.setting(name).isPresent();
+    Predicate<String> isSet =
+        name ->
+            defined.contains(name) || caller.setting(name).isPresent() || hasDeleted(names, name);
     if (request.compose().isEmpty() && !isSet.test("COMPOSE_FILE")) {
       request = request.withCompose(names.compose());
       if (names.compose().isEmpty()) {
@@ -172,6 +174,18 @@ final class Project implements Sources {
     if (isJob() || values.inputs().stream().anyMatch(input -> input.kind() == Input.Kind.FILE)) {
       request = request.withDirectory(names.directory().or(request::directory));
     }
+  }
+
+  /** Whether a line that this checkout has sent is gone, so that the leader will remove it. */
+  private boolean hasDeleted(KeptNames names, String variable) {
+    return !isJob()
+        && names.inputs().contains(new Input(Input.Kind.VARIABLE, variable))
+        && records.read(names.id()).stream()
+            .flatMap(record -> record.digests().entrySet().stream())
+            .filter(file -> !file.getKey().isEmpty() && file.getValue().containsKey(variable))
+            .anyMatch(file ->
+                readDisk(file.getKey(), 1) instanceof Content content
+                    && content.bytes().size() > 0);
   }
 
   void refuseUnaskedOverride() {

@@ -124,6 +124,20 @@ class KeepOptionTest {
   }
 
   @Test
+  void a_deleted_line_gives_up_the_choice_of_files() throws IOException {
+    session.answer(
+        "deploy",
+        Session.json(
+            200, "{'Revision':2,'Record':{'Id':'v1','Digests':{'.env':{'COMPOSE_FILE':'d'}}}}"));
+    session.file(".env", "PORT=80\nCOMPOSE_FILE=big.yaml");
+    assertThat(deploy("").files()).containsKey("big.yaml");
+
+    session.file(".env", "PORT=80");
+
+    assertThat(deploy("").files()).containsKey("compose.yaml").doesNotContainKey("big.yaml");
+  }
+
+  @Test
   void the_option_is_refused_by_a_leader_that_cannot_keep() {
     assertThat(deploy("--keep --empty PW ").set()).contains(List.of(Assignment.set("PW", "")));
     session.answer("defaults", Session.json(200, "{'Dialect':'compose','Rules':1}"));
