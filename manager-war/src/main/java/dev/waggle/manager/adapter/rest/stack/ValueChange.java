@@ -1,5 +1,7 @@
 package dev.waggle.manager.adapter.rest.stack;
 
+import dev.waggle.model.stack.Note;
+
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.manager.adapter.rest.stack.StacksResource.PlannedStack;
 import dev.waggle.manager.core.commands.stack.SecondStack;
@@ -45,7 +47,10 @@ public record ValueChange(
     MergedValues values,
     Optional<StackFiles> files,
     Optional<Affected> affected) {
-  public record Affected(Set<String> services, List<PayloadSpec> payloads) {}
+  /**
+   * @param oldNotes what the files get with the former values, too. That includes each build
+   */
+  public record Affected(Set<String> services, List<PayloadSpec> payloads, List<Note> oldNotes) {}
 
   public static ValueChange load(StackWrites writes, Stack stack, ValuesRequest request) {
     if (request.set().isEmpty()) {
@@ -116,7 +121,7 @@ public record ValueChange(
     List<PayloadSpec> payloads = SpecPatch.changedPayloads(before, files.loaded());
     return names.isEmpty() && payloads.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Affected(names, payloads));
+        : Optional.of(new Affected(names, payloads, before.notes()));
   }
 
   /** After {@code --only} the files may have more for the other services than a value. */
@@ -183,7 +188,11 @@ public record ValueChange(
                 Collectors.toMap(
                     ServiceSpec::nameOrEmpty,
                     spec -> SpecPatch.following(spec, affected.orElseThrow().payloads())));
-    return wanted.withServices(
+    List<Note> notes =
+        wanted.notes().stream()
+            .filter(note -> note.isError() || !affected.orElseThrow().oldNotes().contains(note))
+            .toList();
+    return wanted.withNotes(notes).withServices(
         wanted.services().stream()
             .flatMap(spec ->
                 affected.orElseThrow().services().contains(spec.nameOrEmpty())

@@ -47,6 +47,18 @@ class ValueOrdersTest extends Team {
   }
 
   @Test
+  void only_the_warnings_that_the_change_causes_are_shown() {
+    anna.with("compose.yaml", FILE.replace("worker:1", "worker:1\n    pull_policy: never"))
+        .with(".env", "PAY=live-1\nDSN=x\n")
+        .release();
+    assertThat(anna.said).contains("pull_policy");
+
+    assertThat(ben.order(Assignment.Verb.UNSET, "DSN")).as(ben.said).isTrue();
+
+    assertThat(ben.said).contains("variable DSN").doesNotContain("pull_policy");
+  }
+
+  @Test
   void a_value_that_nothing_uses_is_stored_and_named() {
     assertThat(ben.set(Assignment.set("later.env:X", "1"))).isTrue();
 
