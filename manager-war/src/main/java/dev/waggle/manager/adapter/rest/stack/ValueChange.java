@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.rest.stack;
 
-import dev.waggle.model.stack.Note;
-
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.manager.adapter.rest.stack.StacksResource.PlannedStack;
 import dev.waggle.manager.core.commands.stack.SecondStack;
@@ -18,6 +16,7 @@ import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackSpecs;
@@ -192,12 +191,14 @@ public record ValueChange(
         wanted.notes().stream()
             .filter(note -> note.isError() || !affected.orElseThrow().oldNotes().contains(note))
             .toList();
-    return wanted.withNotes(notes).withServices(
-        wanted.services().stream()
-            .flatMap(spec ->
-                affected.orElseThrow().services().contains(spec.nameOrEmpty())
-                    ? Stream.of(spec)
-                    : Stream.ofNullable(running.get(spec.nameOrEmpty())))
-            .toList());
+    return wanted
+        .withNotes(notes)
+        .withServices(
+            wanted.services().stream()
+                .flatMap(spec ->
+                    affected.orElseThrow().services().contains(spec.nameOrEmpty())
+                        ? Stream.of(spec)
+                        : Stream.ofNullable(running.get(spec.nameOrEmpty())))
+                .toList());
   }
 }
