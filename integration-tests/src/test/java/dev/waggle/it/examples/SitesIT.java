@@ -96,8 +96,8 @@ class SitesIT {
         .contains("500: the application fails", "was rolled back");
     assertThat(first.run(3, "DELAY=crash" + BLOG + UNDO))
         .contains("blog_web has failed", "was rolled back");
-    assertThat(first.run("STATUS='404 Not Found'" + BLOG))
-        .contains("warning: https://blog.test  404: it answered 200 before");
+    assertThat(first.run(3, "GRACE=5s STATUS='404 Not Found'" + BLOG + UNDO))
+        .contains("https://blog.test  404: blog_web no longer has this page", "was rolled back");
   }
 
   @Test
@@ -157,7 +157,7 @@ class SitesIT {
     assertThat(release(0, version + "a GUARD=login")).contains("warning: https://" + locked);
     assertThat(release(0, version + "b GUARD=login")).contains("\nhttps://" + locked);
     assertThat(release(0, version + "c STATUS=302")).contains("\nhttps://app.test  302");
-    assertThat(release(0, version + "d STATUS=404")).contains("warning: https://app.test  404");
+    assertThat(release(0, version + "d STATUS=410")).contains("warning: https://app.test  410");
     assertPasses(release(0, version + "e"));
 
     client().run("waggle stack exec --stack app -T db touch /tmp/maintenance");

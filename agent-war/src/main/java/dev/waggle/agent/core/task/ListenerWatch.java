@@ -2,6 +2,7 @@ package dev.waggle.agent.core.task;
 
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.site.Site;
+import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -16,7 +17,8 @@ import java.util.Set;
 
 /**
  * Decides when to read the listeners of running tasks, and which readings to report. It reads only
- * the tasks that were created with a checked site. Confined to the thread of its owner.
+ * the tasks that were created with a checked site or a published TCP port. Confined to the thread
+ * of its owner.
  */
 public final class ListenerWatch {
   /** A program opens its ports one by one, and a deploy waits for them. */
@@ -56,7 +58,7 @@ public final class ListenerWatch {
     }
     Schedule last =
         schedules.computeIfAbsent(
-            task.id(), _ -> new Schedule(hasSite(task) ? now : NEVER, now, 0));
+            task.id(), _ -> new Schedule(isChecked(task) ? now : NEVER, now, 0));
     if (now < last.dueMillis()) {
       return Optional.empty();
     }
@@ -77,11 +79,13 @@ public final class ListenerWatch {
   }
 
   /** Only the managers know the proxy's entry points, so a router on any of them counts. */
-  private static boolean hasSite(LocalTask task) {
+  private static boolean isChecked(LocalTask task) {
     ServiceSpec labelled =
         ServiceSpec.of("", TaskSpec.EMPTY, ServiceMode.Replicated.ONE)
             .withLabels(task.assigned().serviceLabels());
     return task.assigned().task().jobIteration().isEmpty()
-        && Site.of(labelled, _ -> true).stream().anyMatch(Site::checked);
+        && (Site.of(labelled, _ -> true).stream().anyMatch(Site::checked)
+            || task.assigned().ports().stream()
+                .anyMatch(port -> port.protocolOrDefault() == PortProtocol.TCP));
   }
 }

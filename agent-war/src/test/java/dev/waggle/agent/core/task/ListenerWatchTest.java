@@ -3,7 +3,9 @@ package dev.waggle.agent.core.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.TestTasks;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.Listener;
 import dev.waggle.model.task.TaskState;
@@ -84,6 +86,15 @@ class ListenerWatchTest {
     }
 
     assertThat(reads).isZero();
+  }
+
+  @Test
+  void a_task_with_a_published_port_is_read() {
+    PortConfig port = EngineJson.api().fromJson("{\"TargetPort\":80}", PortConfig.class);
+    task = running(Map.of());
+    task = task.withAssigned(task.assigned().withPorts(List.of(port)));
+    passUntil(1);
+    assertThat(reported).containsExactly(NONE);
   }
 
   @Test

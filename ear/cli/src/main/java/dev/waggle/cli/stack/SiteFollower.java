@@ -3,6 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.site.Rule;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteCheck.Outcome;
@@ -70,7 +71,16 @@ record SiteFollower(StackApi api, Terminal terminal, Consumer<String> progress) 
       throw new Failure(
           Exit.UNKNOWN, "timed out, and a task does not listen yet: deploy again to wait for it");
     }
-    return check.with(Outcome.FAILED).isEmpty() ? Exit.DONE : Exit.FAILED;
+    if (!check.with(Outcome.FAILED).isEmpty()) {
+      return Exit.FAILED;
+    }
+    check
+        .unchecked()
+        .ifPresent(names ->
+            terminal.printErr(
+                "warning: only the start of %s was checked: add a healthcheck to the file"
+                    .formatted(Words.names(names))));
+    return Exit.DONE;
   }
 
   /** Quotes what the recipe has last logged about the name. */

@@ -83,6 +83,15 @@ class SiteFollowerTest {
   }
 
   @Test
+  void the_last_line_names_what_nothing_has_checked() {
+    user.answer(CHECK, json(200, "{'WaitSeconds':0,'Sites':[],'Unchecked':['shop_worker']}"));
+    assertThat(user.type("deploy -q")).isZero();
+    assertThat(user.err)
+        .endsWith(
+            "warning: only the start of shop_worker was checked: add a healthcheck to the file\n");
+  }
+
+  @Test
   void a_wildcard_s_missing_certificate_has_its_reason() {
     String answer = UP + ",'Certificate':{'Valid':false},'Host':'waggle-check.shop.test'";
     user.answer(CHECK, site("passed", answer));

@@ -10,8 +10,9 @@ import java.util.Optional;
  * What a stack's sites answer after a rollout.
  *
  * @param waitSeconds the longest that the client may still have to ask
+ * @param unchecked the changed services of which only the start is known
  */
-public record SiteCheck(List<Result> sites, long waitSeconds) {
+public record SiteCheck(List<Result> sites, long waitSeconds, Optional<List<String>> unchecked) {
   /**
    * @param id chosen by the client, and the same in each repeat: the grace period begins with it
    * @param changed whether the client has stored or followed this rollout

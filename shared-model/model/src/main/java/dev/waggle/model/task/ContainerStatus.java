@@ -12,7 +12,8 @@ public record ContainerStatus(
    *
    * @param volumes the names of the container's volumes that its spec does not name: anonymous ones
    *     and those of its image
-   * @param listeners all that a running task of a site listens on; empty if its node cannot tell
+   * @param listeners all that a running task with a site or port listens on; empty if its node
+   *     cannot tell
    * @param unhealthy present while a task that was healthy fails its check, and runs on
    * @param paused present while the container is paused
    */

@@ -13,4 +13,8 @@ public record Listener(String address, int port) {
   public boolean isOnAllAddresses() {
     return address.equals("0.0.0.0") || address.equals("::");
   }
+
+  public boolean isOnLoopback() {
+    return address.startsWith("127.") || address.equals("::1");
+  }
 }

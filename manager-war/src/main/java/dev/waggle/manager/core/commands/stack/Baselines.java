@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.deciders.stack.PortWait;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
@@ -23,6 +24,7 @@ import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Change;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,7 +63,24 @@ record Baselines(Stack before, Stack after) {
       before.services().forEach(service -> missing.put(service.name(), missing(service)));
       missing.values().removeIf(count -> count <= 0);
     }
-    return new Baseline(List.copyOf(changed), missing);
+    return new Baseline(List.copyOf(changed), missing, ports(), Optional.empty());
+  }
+
+  /**
+   * A release that is not good excuses no port that it has closed, and binds to none that it has
+   * opened.
+   */
+  private Optional<List<Long>> ports() {
+    if (before.newest().filter(newest -> !newest.isGood()).isPresent()) {
+      return before.newest().flatMap(StackRevision::baseline).flatMap(Baseline::ports);
+    }
+    return Optional.of(
+            before.services().stream()
+                .flatMap(old -> PortWait.answering(before.state(), old))
+                .distinct()
+                .sorted()
+                .toList())
+        .filter(ports -> !ports.isEmpty());
   }
 
   /** A retry makes nothing worse, unless it resumes the update to a spec that has never worked. */

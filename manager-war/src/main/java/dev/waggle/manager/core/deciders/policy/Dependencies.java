@@ -4,6 +4,7 @@ import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
+import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateLimit;
@@ -69,11 +70,33 @@ public record Dependencies(
             (unwritten.contains(name)
                     ? duringDeploy(name)
                     : rolledBack(name, service)
-                        .or(() -> of(name))
+                        .or(() -> of(name).filter(_ -> !crashedBefore(name, service)))
                         .or(() -> heldSpec(name))
                         .or(() -> outdatedRun(name)))
                 .stream())
         .max(Comparator.comparing(Unready::failed));
+  }
+
+  /**
+   * Whether the dependency serves nobody, and was crashing before the held spec was written. The
+   * old tasks lack it as much as the new ones will. One whose node is away or that starts will be
+   * back.
+   */
+  private boolean crashedBefore(String name, Service held) {
+    Hold hold = held.hold().filter(one -> one.previous() != Hold.Previous.NONE).orElse(null);
+    Service other = state.serviceNamed(name).orElse(null);
+    if (hold == null
+        || other == null
+        || other.spec().isJob()
+        || Stopped.is(other.spec())
+        || state.streamTasksOf(other.id()).anyMatch(this::isRunning)) {
+      return false;
+    }
+    return state
+        .streamTasksOf(other.id())
+        .filter(task -> !TaskStaleness.isDirty(state, other, task))
+        .flatMap(task -> CrashLoop.of(state, task).stream())
+        .anyMatch(loop -> loop.since().isBefore(hold.since()));
   }
 
   /** Fails a dependency that was rolled back: the held spec was written for its new version. */

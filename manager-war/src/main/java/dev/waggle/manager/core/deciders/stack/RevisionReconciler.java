@@ -64,6 +64,8 @@ public final class RevisionReconciler implements Decider {
           .filter(StackRevision::isRollingOut)
           .ifPresent(newest -> check(draft, stack, newest, now));
       observeRuns(draft, name, now);
+      PortWait.judge(draft, new Stack(draft.state(), name), now)
+          .ifPresent(at -> dueMillis.merge(name, at, Math::min));
     }
   }
 

@@ -62,6 +62,9 @@ public final class ServiceRollout {
 
   public Part progress() {
     Part part = judge();
+    if (part.state() == Rollout.CONVERGED) {
+      return PortWait.of(state, service).map(wait -> wait.applyTo(part)).orElse(part);
+    }
     return part.state() == Rollout.PROGRESSING && diagnosis.awayReplicas() > 0
         ? part.with(Reason.NODE_AWAY)
         : part;

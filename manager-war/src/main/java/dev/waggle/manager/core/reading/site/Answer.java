@@ -93,6 +93,10 @@ public record Answer(
     return kind == Kind.HTTP && status == 403;
   }
 
+  boolean isNotFound() {
+    return kind == Kind.HTTP && status == 404;
+  }
+
   boolean isMaintenance() {
     return kind == Kind.HTTP && status == 503;
   }

@@ -116,13 +116,25 @@ final class LikelyCause {
         .anyMatch(node -> !NodeConditions.isLost(state, node));
   }
 
+  static String otherPath(SiteJudgement judged) {
+    return "If %s is right here, name another path to check: %s"
+        .formatted(
+            judged.answer().status(),
+            judged.watched().site().isDeclared()
+                ? "\"check: /health\" in " + Site.KEY
+                : "\"%s: /health\" in deploy.labels".formatted(Label.SITE_CHECK.key()));
+  }
+
   private static String routed(SiteJudgement judged) {
     Watched watched = judged.watched();
     Answer answer = judged.answer();
     String service = watched.site().service();
     if (answer.is(Answer.Grade.BAD_REQUEST) || answer.isForbidden()) {
-      return "%s refuses the request: if it has a list of allowed hosts, add this name. If %s is right here, name another path to check"
-          .formatted(service, answer.status());
+      return "%s refuses the request: if it has a list of allowed hosts, add this name. %s"
+          .formatted(service, otherPath(judged));
+    }
+    if (answer.isNotFound()) {
+      return "%s no longer has this page. %s".formatted(service, otherPath(judged));
     }
     if (!watched.routing().networks().contains(RecipeProxy.NETWORK)) {
       return "add %s to the network %s".formatted(service, RecipeProxy.NETWORK);

@@ -100,7 +100,7 @@ public record ListenerCheck(State state, Optional<String> cause) {
         .anyMatch(one -> one.isOnAllAddresses() || addresses.contains(one.address()))) {
       return new ListenerCheck(State.LISTENS, Optional.empty());
     }
-    if (!isHeard(state, task)) {
+    if (!NodeConditions.isHeard(state, task)) {
       return new ListenerCheck(State.PENDING, Optional.empty());
     }
     String cause;
@@ -119,15 +119,6 @@ public record ListenerCheck(State state, Optional<String> cause) {
     }
     boolean mayBeSlow = all.isEmpty() && CrashLoop.of(state, task).isEmpty();
     return new ListenerCheck(mayBeSlow ? State.SILENT : State.WRONG, Optional.of(cause));
-  }
-
-  /** While its node restarts or is cut off, a task may have opened the port since its report. */
-  private static boolean isHeard(ClusterState state, Task task) {
-    return task.nodeId()
-        .flatMap(state.nodes()::get)
-        .filter(
-            node -> node.status().state() == NodeState.READY && !NodeConditions.isStarting(node))
-        .isPresent();
   }
 
   private static String ports(List<Listener> listeners) {

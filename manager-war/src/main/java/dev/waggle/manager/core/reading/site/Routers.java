@@ -30,6 +30,8 @@ final class Routers {
   /** A rule without a {@code Host} is under the empty name. */
   private final Map<String, List<Router>> byHost = new HashMap<>();
 
+  private final Map<String, List<TraefikLabels>> byStack = new HashMap<>();
+
   Routers(RecipeProxy proxy) {
     proxy.state().services().stream().filter(one -> proxy.serves(one.spec())).forEach(this::add);
   }
@@ -37,6 +39,10 @@ final class Routers {
   private void add(Service service) {
     TraefikLabels labels = TraefikLabels.of(service.spec());
     keys.addAll(labels.labels().keySet());
+    service
+        .stack()
+        .filter(_ -> !labels.labels().isEmpty())
+        .ifPresent(stack -> byStack.computeIfAbsent(stack, _ -> new ArrayList<>()).add(labels));
     for (var text : labels.rules().entrySet()) {
       long priority =
           labels
@@ -51,6 +57,10 @@ final class Routers {
             .add(new Router(service, labels, text.getKey(), rule, priority));
       }
     }
+  }
+
+  List<TraefikLabels> labelsOfStack(Service service) {
+    return service.stack().map(byStack::get).orElse(List.of());
   }
 
   /** Returns the routers that match a request, in the order in which Traefik tries them. */

@@ -1,23 +1,27 @@
 package dev.waggle.manager.core.reading.site;
 
 import dev.waggle.manager.core.deciders.stack.Drift;
+import dev.waggle.manager.core.deciders.stack.PortWait;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.reading.site.Answer.Grade;
 import dev.waggle.manager.core.reading.site.Answer.Kind;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteCheck.Outcome;
 import dev.waggle.model.site.SiteStatus.State;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Decides whether a site fails a deploy. It does so only if the deploy has changed it and it is
- * worse than before, because a rollback mends nothing else. A start answers for the services that
- * it has started.
+ * Decides whether a site fails a deploy. It does so only if it is worse than before, because a
+ * rollback mends nothing else. A start answers for the services that it has started.
  *
  * @param foreign the services that the revision has left over, or that have drifted from it
  * @param succeeding the services that answer with success under one of their names
@@ -156,9 +160,42 @@ record SiteDeployCheck(
             : SHORT_GRACE_MILLIS);
   }
 
-  /** Whether the command has changed or started the site's service, or one that it depends on. */
+  /** Whether the command has changed or started a service that may break the site. */
   boolean answersFor(Watched watched) {
-    return watched.behind().anyMatch(service -> answersFor(watched, service));
+    // What somebody else has changed behind the site is the likelier cause.
+    return (watched.behind().anyMatch(foreign::contains) ? watched.behind() : watched.suspects())
+        .anyMatch(service -> answersFor(watched, service));
+  }
+
+  /**
+   * Returns the changed services that no health check, port or site covers, also through a
+   * dependant.
+   */
+  List<String> unchecked(Collection<SiteJudgement> sites) {
+    Stream<Service> withSite =
+        sites.stream()
+            .filter(site ->
+                !site.provesNothing() || site.listener().state() == ListenerCheck.State.LISTENS)
+            .map(site -> site.watched().service());
+    Stream<Service> others =
+        stack.services().stream()
+            .filter(one ->
+                Watched.hasHealthCheck(one)
+                    || PortWait.answering(stack.state(), one).findAny().isPresent());
+    Set<String> covered =
+        Stream.concat(withSite, others)
+            .map(Service::name)
+            .distinct()
+            .flatMap(name -> stack.withDependencies(name).stream())
+            .map(Service::name)
+            .collect(Collectors.toSet());
+    return stack.services().stream()
+        .filter(
+            one -> request.changed() && !one.spec().isJob() && LikelyCause.runs(stack.state(), one))
+        .map(Service::name)
+        .filter(name ->
+            !covered.contains(name) && !foreign.contains(name) && scope.differsFromGood(name))
+        .toList();
   }
 
   private boolean answersFor(Watched watched, String service) {
@@ -185,6 +222,12 @@ record SiteDeployCheck(
     if (outcome == Outcome.FAILED && site.answer().isMaintenance() && !site.listensElsewhere()) {
       return site.cause()
           .map(cause -> cause + ". If this is maintenance, switch it on before the deploy");
+    }
+    if (outcome == Outcome.FAILED
+        && site.answer().kind() == Kind.HTTP
+        && site.answer().is(Grade.SERVER_ERROR)
+        && !site.listensElsewhere()) {
+      return site.cause().map(cause -> cause + ". " + LikelyCause.otherPath(site));
     }
     if (outcome != Outcome.WARNING) {
       return site.cause();

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param before the last answer under a good revision, or a sound one since. Empty if unknown
  * @param hasAnswered whether the site ever gave an answer that fails nothing
- * @param hadSuccess whether a 400 would take the place of success
+ * @param hadSuccess whether a 400 or 404 would take the place of success
  */
 record SiteHistory(Optional<Answer> before, boolean hasAnswered, boolean hadSuccess) {
   /** Takes an answer that the present labels have given. */
@@ -17,7 +17,8 @@ record SiteHistory(Optional<Answer> before, boolean hasAnswered, boolean hadSucc
     return grade == null
         ? this
         : new SiteHistory(
-            before.map(old -> !answer.isFault() && old.isWorseThan(grade) ? answer : old),
+            before.map(old ->
+                !answer.isFault() && !isGone(answer) && old.isWorseThan(grade) ? answer : old),
             hasAnswered || answer.isUp(),
             hadSuccess || grade == Grade.SUCCESS);
   }
@@ -46,6 +47,15 @@ record SiteHistory(Optional<Answer> before, boolean hasAnswered, boolean hadSucc
         .flatMap(Answer::grade)
         .filter(old -> now.grade().isPresent() && !now.isWorseThan(old))
         .isPresent();
+  }
+
+  boolean isGone(Answer now) {
+    return hadSuccess && now.isNotFound();
+  }
+
+  /** Whether the site gave an answer that fails nothing. */
+  boolean wasWell() {
+    return before.filter(answer -> !answer.isFault()).isPresent();
   }
 
   boolean wasSuccess() {

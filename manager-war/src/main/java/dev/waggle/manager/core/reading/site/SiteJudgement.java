@@ -35,10 +35,14 @@ record SiteJudgement(
         routers.answering(labels, router, answer));
   }
 
-  /** Whether visitors get no answer, no route, a 5xx, a redirect loop, or a 400 after success. */
+  /**
+   * Whether visitors get no answer, no route, a 5xx, a redirect loop, or a 400 or 404 after
+   * success.
+   */
   boolean isBroken() {
-    return answer.isWorseThan(
-        watched.history().hadSuccess() ? Grade.CLIENT_ERROR : Grade.BAD_REQUEST);
+    return watched.history().isGone(answer)
+        || answer.isWorseThan(
+            watched.history().hadSuccess() ? Grade.CLIENT_ERROR : Grade.BAD_REQUEST);
   }
 
   /** Whether the answer shows that the site is no worse than before. */

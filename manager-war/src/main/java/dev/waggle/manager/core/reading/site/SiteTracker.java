@@ -39,6 +39,9 @@ public final class SiteTracker {
 
   private static final int MAX_CHECKS = 100;
 
+  /** A deploy's default timeout, and some time for a manager's restart. */
+  private static final long RECENT_MILLIS = 900_000;
+
   /**
    * A revision that appears later than this after the requests before a write is not that write.
    */
@@ -83,13 +86,21 @@ public final class SiteTracker {
     writes.values().removeIf(millis -> now - millis > WRITE_MILLIS);
     for (Watched watched : sites.values()) {
       Stack stack = watched.stack(next);
-      // Another manager's last answer may be older than maintenance, and would blame the release.
-      if (isNew.test(watched) && watched.isChecked() && writes.containsKey(stack.name())) {
+      if (isNew.test(watched) && watched.isChecked() && isRecent(stack)) {
         watched.doubt(RolloutScope.of(stack)::isChanged);
+        watched.setAskedBefore(writes.containsKey(stack.name()));
       }
       watched.updateRollout(stack, isNew.test(watched), now);
       watched.updateCover(next, now);
     }
+  }
+
+  /** A manager that has just started does not blame an old release for what it finds. */
+  private static boolean isRecent(Stack stack) {
+    return stack
+        .newest()
+        .filter(newest -> stack.state().clusterMillis() - newest.createdMillis() < RECENT_MILLIS)
+        .isPresent();
   }
 
   private Map<String, Watched> derive(RecipeProxy found, long now) {
@@ -228,7 +239,9 @@ public final class SiteTracker {
   /** Judges a release as a repeated deploy would, because no client may be left to ask. */
   private void review(SiteJudgement site) {
     Watched watched = site.watched();
-    if (site.isNoWorse()) {
+    // The last answer of a manager that did not lead may be older than maintenance.
+    if (site.isNoWorse()
+        || (!watched.wasAskedBefore() && !watched.isBlamed() && site.answer().isMaintenance())) {
       watched.acquit();
     } else {
       Stack stack = watched.stack(state);
@@ -280,7 +293,10 @@ public final class SiteTracker {
             Math.max(deadline, site == null ? check.deadline(watched) : check.deadline(site));
       }
     }
-    return new SiteCheck(results, Math.ceilDiv(deadline - now, 1_000));
+    return new SiteCheck(
+        results,
+        Math.ceilDiv(deadline - now, 1_000),
+        Optional.of(check.unchecked(judged.values())).filter(names -> !names.isEmpty()));
   }
 
   /** Leaves out the sites that have not answered since then. */

@@ -95,7 +95,7 @@ public final class Visit {
           serviceOf(page)
               .map(service -> service.name().equals(site.service()))
               .orElse(isOwn && (end.kind() == Kind.NO_ROUTE || end.isRedirect()));
-      if (isOwn && end.isFault()) {
+      if (isOwn && (end.isFault() || end.isNotFound())) {
         return new Answer(end.kind(), end.status(), end.at(), millis, first.certificate(), true);
       }
     }

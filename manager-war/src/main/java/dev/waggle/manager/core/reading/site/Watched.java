@@ -8,6 +8,7 @@ import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.SiteLabels;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.site.Site;
+import dev.waggle.model.site.TraefikLabels;
 import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.time.Duration;
@@ -60,6 +61,14 @@ public final class Watched {
   /** The site's service, and all that it depends on: a web server answers for its application. */
   private List<Service> behind = List.of();
 
+  private List<Service> ofStack = List.of();
+
+  /** A router may use the middlewares and balancers of the stack's other services. */
+  private List<TraefikLabels> labelsOfStack = List.of();
+
+  /** Whether this manager asked just before the newest revision was stored. */
+  private boolean wasAskedBefore;
+
   private Set<String> stoppedBehind = Set.of();
   private List<Routers.Router> rivals = List.of();
 
@@ -110,6 +119,12 @@ public final class Watched {
 
   /** Makes the last answer the one to compare with, if the services behind the site ran well. */
   void beginRelease(Stack stack) {
+    // The rollout of another service may never end, and is not to blame for maintenance.
+    if (!isBlamed
+        && behind().noneMatch(unproved::contains)
+        && answer().filter(Answer::isMaintenance).isPresent()) {
+      acquit();
+    }
     boolean isGood =
         stack.newest().map(StackRevision::isGood).orElse(true)
             || behind().noneMatch(RolloutScope.of(stack)::isChanged);
@@ -130,15 +145,18 @@ public final class Watched {
 
   void updateService(ClusterState state, Routers routers, Site next, Service stored, long now) {
     Routing loaded = Routing.of(state, stored.spec());
-    if (!loaded.equals(routing)) {
+    List<TraefikLabels> shared = routers.labelsOfStack(stored);
+    if (!loaded.equals(routing) || !shared.equals(labelsOfStack)) {
       routedMillis = now;
     }
+    labelsOfStack = shared;
     site = next;
     service = stored;
     routing = loaded;
     rivals = routers.rivals(site, routing.labels());
     behind =
         stored.stack().isPresent() ? stack(state).withDependencies(stored.name()) : List.of(stored);
+    ofStack = stored.stack().isPresent() ? stack(state).services() : behind;
     Set<String> stopped =
         behind.stream()
             .filter(one -> isStopped(one.spec()))
@@ -190,6 +208,17 @@ public final class Watched {
     return behind.stream().map(Service::name);
   }
 
+  /**
+   * Returns the services whose change may break the site. A file need not name what a site calls.
+   */
+  Stream<String> suspects() {
+    return suspectServices().map(Service::name);
+  }
+
+  private Stream<Service> suspectServices() {
+    return (history.wasWell() && stoppedBehind.isEmpty() ? ofStack : behind).stream();
+  }
+
   Optional<String> cover() {
     return cover;
   }
@@ -214,7 +243,7 @@ public final class Watched {
   long graceMillis(Predicate<String> isChanged) {
     boolean areReady =
         hasHealthCheck(service)
-            && behind.stream()
+            && suspectServices()
                 .filter(one -> isChanged.test(one.name()) && !one.spec().isJob())
                 .allMatch(Watched::hasHealthCheck);
     return SiteLabels.of(service.spec())
@@ -232,7 +261,7 @@ public final class Watched {
     return startingMillis;
   }
 
-  private static boolean hasHealthCheck(Service one) {
+  static boolean hasHealthCheck(Service one) {
     return one.spec()
         .taskTemplateOrEmpty()
         .containerOrEmpty()
@@ -269,7 +298,15 @@ public final class Watched {
   }
 
   void doubt(Predicate<String> isChanged) {
-    unproved.addAll(behind().filter(isChanged).toList());
+    unproved.addAll(suspects().filter(isChanged).toList());
+  }
+
+  boolean wasAskedBefore() {
+    return wasAskedBefore;
+  }
+
+  void setAskedBefore(boolean was) {
+    wasAskedBefore = was;
   }
 
   void blame(Predicate<String> isChanged) {

@@ -5,6 +5,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
@@ -17,6 +18,14 @@ import java.util.Optional;
 public final class NodeConditions {
 
   private NodeConditions() {}
+
+  /** While its node restarts or is cut off, a task may have changed since its last report. */
+  public static boolean isHeard(ClusterState state, Task task) {
+    return task.nodeId()
+        .flatMap(state.nodes()::get)
+        .filter(node -> node.status().state() == NodeState.READY && !isStarting(node))
+        .isPresent();
+  }
 
   /** Whether the node must rejoin after a restore. It may have unknown tasks and addresses. */
   public static boolean mustRejoin(Node node) {

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
@@ -362,6 +363,34 @@ class RolloutScopeTest {
     world.hang(task -> task.serviceId().equals(Optional.of(world.stored("shop_worker").id())));
 
     assertThat(release(NEW_WEB)).isEqualTo(Rollout.CONVERGED);
+    assertThat(warnings()).singleElement().asString().startsWith("shop_worker 0/1: ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_crashing_dependency_holds_up_no_fix_unless_the_same_release_has_broken_it(boolean isNew) {
+    String file = FILE.replace("depends_on: [pg]", "depends_on: [worker]");
+    release(file);
+    String fix = file.replace("web:1", "web:2");
+    if (isNew) {
+      shop.deploy(fix.replace("worker:1", "worker:2"));
+      world.hang(task -> image(task).equals("worker:2"));
+      for (int i = 0; i < 4; i++) {
+        world.pass(7);
+        world.end(
+            world.tasks("shop_worker").stream()
+                .filter(task -> DesiredState.isWanted(task) && !task.state().isTerminal())
+                .toList(),
+            TaskState.FAILED);
+      }
+      assertThat(verdict()).isEqualTo(Rollout.FAILED);
+      assertThat(world.starts()).doesNotContain("web:2");
+      return;
+    }
+    crashLoop("shop_worker");
+    world.hang(task -> image(task).equals("worker:1"));
+    assertThat(release(fix)).isEqualTo(Rollout.CONVERGED);
+    assertThat(world.running("shop_web")).extracting(this::image).containsOnly("web:2");
     assertThat(warnings()).singleElement().asString().startsWith("shop_worker 0/1: ");
   }
 

@@ -157,7 +157,6 @@ class SiteCheckTest extends SiteDeploys {
     assertThat(deploy(PLAIN.replace("8000", "82"), http(500))).isEqualTo(Outcome.WARNING);
     deploy(DECLARED, http(200));
     assertThat(deploy(DECLARED, http(500))).as("no change").isEqualTo(Outcome.WARNING);
-    answer = http(200);
     assertThat(deploy(DECLARED.replace("db:1", "db:2"), http(500))).isEqualTo(Outcome.WARNING);
     assertThat(took).isLessThan(10);
 

@@ -57,7 +57,9 @@ class SiteComparisonTest extends SiteDeploys {
   @ParameterizedTest
   @CsvSource({
     "200, 302, PASSED, UP",
-    "200, 404, WARNING, UP",
+    "200, 404, FAILED, DOWN",
+    "503, 404, FAILED, DOWN",
+    "500, 404, WARNING, DOWN",
     "200, 401, WARNING, UP",
     "200, 400, FAILED, DOWN",
     "200, 500, FAILED, DOWN",

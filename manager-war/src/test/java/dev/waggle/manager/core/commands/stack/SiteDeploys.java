@@ -80,7 +80,7 @@ abstract class SiteDeploys {
   long took;
   int checks;
   Answer answer = http(200);
-  SiteCheck last = new SiteCheck(List.of(), 0);
+  SiteCheck last = new SiteCheck(List.of(), 0, Optional.empty());
 
   SiteDeploys() {
     String ingress = "{\"Name\":\"ingress\",\"Ingress\":true}";

@@ -75,6 +75,86 @@ class SiteVerdictTest extends SiteDeploys {
     assertThat(deploy(release(DECLARED, 3), http(503))).isEqualTo(Outcome.WARNING);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_release_that_nobody_has_checked_is_not_good_for_a_new_leader(boolean hasRestarted) {
+    deploy(DECLARED, http(200));
+    watch(120);
+    shop.rollOut(release(DECLARED, 2)); // another manager leads
+    if (hasRestarted) {
+      tracker = new SiteTracker();
+    }
+    answer = http(500);
+    watch(60);
+    assertThat(deploy(release(DECLARED, 3), http(500))).isEqualTo(Outcome.FAILED);
+    assertThat(shop.rollBack().target()).contains(1L);
+  }
+
+  @Test
+  void a_restarted_manager_does_not_blame_an_old_release() {
+    deploy(DECLARED, http(200));
+    deploy(release(DECLARED, 2), http(200));
+    shop.world.pass(3_600);
+    shop.world.deploy(shop.world.stored("shop_db").spec().withReplicas(2));
+    tracker = new SiteTracker();
+    answer = http(500);
+    watch(60);
+    assertThat(deploy(release(DECLARED, 3), http(500))).isEqualTo(Outcome.WARNING);
+  }
+
+  /** A web server before an application, without depends_on. */
+  @ParameterizedTest
+  @ValueSource(ints = {502, 404})
+  void any_site_that_was_well_fails_the_release(int status) {
+    deploy(PLAIN, http(200));
+    assertThat(deploy(PLAIN.replace("db:1", "db:2"), second -> http(second < 40 ? status : 200)))
+        .isEqualTo(Outcome.PASSED);
+    for (String image : List.of("db:3", "db:3", "db:4")) {
+      assertThat(deploy(PLAIN.replace("db:1", image), http(status))).isEqualTo(Outcome.FAILED);
+    }
+    assertThat(shop.rollBack().target()).contains(2L);
+  }
+
+  @Test
+  void the_advice_for_a_page_that_is_rightly_gone_works() {
+    deploy(DECLARED, http(200));
+    assertThat(deploy(release(DECLARED, 2), http(404))).isEqualTo(Outcome.FAILED);
+    assertThat(cause()).contains("check: /health");
+    assertThat(deploy(release(labelled("dev.waggle.site.check: /health"), 2), http(200)))
+        .isEqualTo(Outcome.PASSED);
+  }
+
+  @Test
+  void a_middleware_that_another_service_renames_fails_the_site_that_uses_it() {
+    String file =
+        labelled(ROUTER + "middlewares: zip")
+            .replace(
+                "services:\n",
+                WIKI.replace(
+                    "labels:", "labels:\n        traefik.http.middlewares.zip.compress: 'true'"));
+    fixed.put("wiki.test", http(200));
+    deploy(file, http(200));
+    assertThat(
+            deploy(
+                file.replace(".zip.", ".gzip."),
+                second -> second < 7 ? http(200) : answer(Kind.NO_ROUTE, 404)))
+        .isEqualTo(Outcome.FAILED);
+  }
+
+  @Test
+  void a_changed_service_that_nothing_checks_is_named() {
+    String file =
+        DECLARED
+            .replace("image: web:1", "image: web:1\n    depends_on: [db]")
+            .replace(
+                "services:\n",
+                "services:\n  worker: {image: 'w:1'}\n  mail: {image: m, healthcheck: {test: 'true'}}\n");
+    deploy(file, http(200));
+    assertThat(last.unchecked()).contains(List.of("shop_worker"));
+    deploy(release(file, 2), http(200));
+    assertThat(last.unchecked()).isEmpty();
+  }
+
   @Test
   void a_release_that_switches_maintenance_on_is_told_the_right_order() {
     deploy(DECLARED, http(200));
