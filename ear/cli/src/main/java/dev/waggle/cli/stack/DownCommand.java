@@ -9,6 +9,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.values.Environments;
 import dev.waggle.protocol.Paths;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,13 @@ public final class DownCommand extends StackCommand.WithTimeout {
         volumes
             ? Optional.of(StackVolumes.find(stack, services, values > 0, call, api))
             : Optional.empty();
-    doomed.ifPresent(found -> found.confirm(terminal, values, yes));
+    doomed.ifPresent(found ->
+        found.confirm(
+            terminal,
+            values,
+            Environments.option(
+                name, values == 0 ? "" : api.defaults(name).kept().orElseThrow().environment()),
+            yes));
     int exit = new Switches(name, api, terminal).stop(services);
     boolean found = false;
     for (String kind : KINDS) {

@@ -9,6 +9,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.values.Environments;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ record KeptValues(KeptNames names, List<Input> inputs) {
   }
 
   /** A build runs here, and has only what is here. */
-  void refuseInBuild(String service, Build build, Map<String, String> shell) {
+  void refuseInBuild(String stack, String service, Build build, Map<String, String> shell) {
     List<String> needed =
         Stream.concat(
                 variables(inputs).stream().filter(name -> build.mentions(placeholder(name))),
@@ -82,8 +83,9 @@ record KeptValues(KeptNames names, List<Input> inputs) {
             .toList();
     if (!needed.isEmpty()) {
       throw new Failure(
-          "the build of %s needs %s, which only the stack has: run \"waggle stack env pull\", or set that in this command's environment"
-              .formatted(service, Words.names(needed)));
+          "the build of %s needs %s, which only the stack has: run \"waggle stack env pull %s\", or set that in this command's environment"
+              .formatted(
+                  service, Words.names(needed), Environments.option(stack, names.environment())));
     }
   }
 

@@ -153,7 +153,7 @@ final class PlanOptions extends ComposeOptions {
       Map<String, Build> needed = new TreeMap<>(loaded.builds());
       needed.keySet().retainAll(toBuild(loaded));
       needed.forEach(
-          (service, one) -> kept.refuseInBuild(service, one, call.caller().environment()));
+          (service, one) -> kept.refuseInBuild(stack, service, one, call.caller().environment()));
       api.requireValidFiles(
           stack, request.withImages(Optional.of(BuildOptions.placeholders(loaded))));
     }

@@ -127,7 +127,10 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
         .map(user -> user + " uses it");
   }
 
-  void confirm(Terminal terminal, int values, boolean yes) {
+  /**
+   * @param option names the stack in a command
+   */
+  void confirm(Terminal terminal, int values, String option, boolean yes) {
     spared.forEach(terminal::print);
     if (doomed.isEmpty() && values == 0) {
       return;
@@ -142,7 +145,8 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
     if (values > 0) {
       counts.add(Words.count(values, "value"));
       terminal.print(
-          "  its %s (\"waggle stack env pull\" copies them)".formatted(counts.getLast()));
+          "  its %s (\"waggle stack env pull %s\" copies them)"
+              .formatted(counts.getLast(), option));
     }
     if (!yes) {
       terminal.requireConsent("Delete " + String.join(" and ", counts) + "?");

@@ -280,7 +280,8 @@ class EnvCommandsTest {
   @Test
   void down_v_deletes_the_values_of_a_removed_stack_after_asking() throws IOException {
     Files.delete(file("compose.yaml"));
-    user.answer("defaults", json(200, "{'Dialect':'compose','Rules':2,'Kept':{}}"));
+    user.answer(
+        "defaults", json(200, "{'Dialect':'compose','Rules':2,'Kept':{'Environment':'staging'}}"));
     for (String route : List.of("/services", "/secrets", "/configs", "/networks", "/tasks")) {
       user.answer(route, json(200, "[]"));
     }
@@ -288,7 +289,7 @@ class EnvCommandsTest {
     user.answer("logs", json(200, "{}"));
     assertThat(user.type("down --stack shop")).as(user.err).isZero();
     assertThat(user.type("down -v --stack shop")).isOne();
-    assertThat(user.out).contains("its 2 values");
+    assertThat(user.out).contains("its 2 values", "env pull --env staging");
     assertThat(user.requests).doesNotContain("DELETE values");
     assertThat(user.type("down -v -y --stack shop")).as(user.err).isZero();
     assertThat(user.requests).endsWith("DELETE values");

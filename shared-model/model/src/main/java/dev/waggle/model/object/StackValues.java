@@ -3,6 +3,7 @@ package dev.waggle.model.object;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.values.EnvLayout;
+import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.RevisedValue;
 import dev.waggle.model.values.StackValue;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -72,7 +73,7 @@ public record StackValues(
 
   /** The option that names the stack in a command. */
   public String option() {
-    return environment.isEmpty() ? "--stack " + stack : "--env " + environment;
+    return Environments.option(stack, environment);
   }
 
   @Override

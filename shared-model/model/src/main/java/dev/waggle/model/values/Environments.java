@@ -13,6 +13,11 @@ public final class Environments {
 
   private Environments() {}
 
+  /** The option that names the stack in a command. */
+  public static String option(String stack, String environment) {
+    return environment.isEmpty() ? "--stack " + stack : "--env " + environment;
+  }
+
   /** Where a checkout has the env file or secret's file that the Compose files call so. */
   public static String file(String path, String environment) {
     return environment.isEmpty() || path.endsWith("." + environment)

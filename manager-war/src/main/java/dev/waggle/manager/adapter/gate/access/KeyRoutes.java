@@ -82,7 +82,7 @@ final class KeyRoutes {
   static Route refusal(Caller.Key key) {
     return new Route.Refused(
         403,
-        "client %s has a key for the stack %s, and may only deploy, run and read that: name that stack, or ask an administrator"
+        "client %s has a key for the stack %s, and may only deploy, run and read that, but not get its values. If you meant another stack, name this one; else ask an administrator"
             .formatted(key.name(), key.stack()));
   }
 }

@@ -101,6 +101,10 @@ final class MergeReport {
   MergedValues finish(
       ValueUses uses, boolean isKey, Optional<Map<String, Map<String, String>>> record) {
     noteOldCopies(uses);
+    request.set().orElse(List.of()).stream()
+        .filter(one -> one.verb() == Assignment.Verb.DISCARD)
+        .forEach(one ->
+            add(Note.info(Printable.line("this forgets the pending value of " + one.name()))));
     noteNoEffect(uses);
     for (String path : sheet.unwritableFiles()) {
       error(

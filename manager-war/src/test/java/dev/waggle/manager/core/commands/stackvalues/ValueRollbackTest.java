@@ -28,6 +28,7 @@ class ValueRollbackTest extends Team {
 
     assertThat(ben.order(Assignment.Verb.ACCEPT, "PAY")).as(ben.said).isTrue();
     assertThat(ben.order(Assignment.Verb.DISCARD, "NEW")).isTrue();
+    assertThat(ben.said).contains("forgets the pending value of NEW");
     assertThat(env("web")).containsExactly("DEBUG=false", "PAY=live-2");
     anna.release();
     assertThat(secret()).isEqualTo("key-2");
