@@ -135,8 +135,7 @@ class TunnelIT extends Scenes {
     assertThat(laptop.attempt("timeout 3 bash -c ': </dev/tcp/duct1/2377'").status())
         .isEqualTo(124);
     for (String job : new String[] {GITHUB, GITLAB}) {
-      assertThat(job(job).output())
-          .contains("typed: stack deploy --keep --rollback-on-failure shop \n", HEARD);
+      assertThat(job(job).output()).contains("typed: stack deploy --keep shop \n", HEARD);
     }
     machine.until("ss -Htn state established sport 22 | wc -l | sed 's/^0$/none/'", "none");
   }

@@ -57,7 +57,9 @@ class StacksIT {
     StackCommand stack = new StackCommand(swarm, swarm.follower());
     try {
       stack.run(0, "PASSWORD=squeamish", "deploy" + APP);
-      assertThat(stack.run(3, "PASSWORD=ossifrage READY=false", "deploy" + APP))
+      assertThat(
+              stack.run(
+                  3, "PASSWORD=ossifrage READY=false", "deploy --no-rollback-on-failure" + APP))
           .contains("s_password", "exit status 7", "no database")
           .doesNotContain("squeamish", "ossifrage");
       stack.run(0, "", "rollback s");
@@ -128,7 +130,8 @@ class StacksIT {
     assertThat(user.docker("service ls")).doesNotContain("-run-");
     assertExportChangesNothing("--resolve-image never");
 
-    assertThat(stack.run(3, "READY=false", "deploy --resolve-image never s"))
+    assertThat(
+            stack.run(3, "READY=false", "deploy --no-rollback-on-failure --resolve-image never s"))
         .contains("s_migrate", "exit status");
   }
 
@@ -168,7 +171,7 @@ class StacksIT {
 
     stack.run(4, STUCK, "deploy --timeout 3s" + APP);
     stack.run(0, "ROLE=manager", "deploy" + APP);
-    stack.run(3, "PASSWORD=second READY=false", "deploy --rollback-on-failure" + APP);
+    stack.run(3, "PASSWORD=second READY=false", "deploy" + APP);
     assertThat(stack.inApp(PASSWORD)).isEqualTo("first");
   }
 

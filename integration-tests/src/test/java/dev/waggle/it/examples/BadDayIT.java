@@ -38,7 +38,7 @@ class BadDayIT {
 
   private enum Verb {
     GOOD_RELEASE("RELEASE=%s" + DEPLOY),
-    BAD_RELEASE("RELEASE=%s STATUS='500 No'" + DEPLOY),
+    BAD_RELEASE("RELEASE=%s STATUS='500 No'" + DEPLOY + " --no-rollback-on-failure"),
     ROLLBACK("waggle stack rollback --yes --timeout 3m"),
     RELEASE_ON_OLD_DATA("RELEASE=%s DATA=old-rows" + DEPLOY),
     STOP("waggle stack stop web"),

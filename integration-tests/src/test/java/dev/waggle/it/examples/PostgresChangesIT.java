@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 class PostgresChangesIT {
   private static final List<Integer> ALL = List.of(1, 2, 3);
   private static final String DEPLOY = "waggle stack deploy --resolve-image never";
+  private static final String STAY = " --no-rollback-on-failure";
   private static final String EDIT = "waggle stack exec -T pg patronictl edit-config --force -q ";
 
   /** The engine keeps the old image under that tag, as after an earlier build. */
@@ -73,7 +74,7 @@ class PostgresChangesIT {
   void a_typo_and_a_conflict_with_the_operator_refuse_the_whole_file() {
     change("s/1GB/3GB/; s/ttl: 30/ttl: 40/; s/^  parameters:$/&\\n    work_men: 8MB/");
 
-    assertThat(run(3, DEPLOY))
+    assertThat(run(3, DEPLOY + STAY))
         .contains("PostgreSQL refuses work_men", "-s postgresql.parameters.wal_keep_size=VALUE");
     assertThat(sql("show wal_keep_size")).isEqualTo("2GB");
     change("s/3GB/1GB/; s/ttl: 40/ttl: 30/; /work_men/d");
@@ -82,7 +83,7 @@ class PostgresChangesIT {
   @Test
   @Order(3)
   void a_password_that_is_only_in_the_file_is_named() {
-    assertThat(run(3, "echo DB_PASSWORD=second >.env; " + DEPLOY))
+    assertThat(run(3, "echo DB_PASSWORD=second >.env; " + DEPLOY + STAY))
         .contains("gets another POSTGRES_PASSWORD", "A new DB_PASSWORD does not change");
   }
 

@@ -29,7 +29,7 @@ class SitesIT {
   private static final String BLOG = DEPLOY + "one-line.yaml blog";
   private static final String WIKI = DEPLOY + "labels.yaml wiki";
   private static final String APP = DEPLOY + "releases.yaml app";
-  private static final String UNDO = " --rollback-on-failure";
+  private static final String STAY = " --no-rollback-on-failure";
 
   /** A stack keeps its variables, so each release names all, as a job that may go back to them. */
   private static final String DEFAULTS =
@@ -82,21 +82,21 @@ class SitesIT {
     assertThat(first.run(1, "SITE=shop.test" + BLOG)).contains("shop_web");
     assertThat(first.run(1, "NAME=shop" + WIKI)).contains("shop_web");
 
-    assertThat(first.run(3, "PORT=8080" + WIKI))
+    assertThat(first.run(3, "PORT=8080" + WIKI + STAY))
         .contains("502: wiki_web listens on port 8000, not on 8080");
-    assertThat(first.run(3, "PORT=8000 ROUTERS=router" + WIKI))
+    assertThat(first.run(3, "PORT=8000 ROUTERS=router" + WIKI + STAY))
         .contains("no route", "traefik.http.router.wiki.rule");
-    assertThat(first.run(3, "ROUTERS=routers NETWORK=other" + WIKI))
+    assertThat(first.run(3, "ROUTERS=routers NETWORK=other" + WIKI + STAY))
         .contains("add wiki_web to the network web");
     first.await("waggle site ls || true", "add wiki_web to the network web");
     assertThat(first.run("waggle stack rollback --yes wiki")).contains("\nhttps://wiki.test  200");
 
-    assertThat(first.run(3, "GRACE=10s PORT=80" + BLOG + UNDO)).contains("502", "was rolled back");
-    assertThat(first.run(3, "GRACE=10s STATUS='500 No'" + BLOG + UNDO))
+    assertThat(first.run(3, "GRACE=10s PORT=80" + BLOG)).contains("502", "was rolled back");
+    assertThat(first.run(3, "GRACE=10s STATUS='500 No'" + BLOG))
         .contains("500: the application fails", "was rolled back");
-    assertThat(first.run(3, "DELAY=crash" + BLOG + UNDO))
+    assertThat(first.run(3, "DELAY=crash" + BLOG))
         .contains("blog_web has failed", "was rolled back");
-    assertThat(first.run(3, "GRACE=5s STATUS='404 Not Found'" + BLOG + UNDO))
+    assertThat(first.run(3, "GRACE=5s STATUS='404 Not Found'" + BLOG))
         .contains("https://blog.test  404: blog_web no longer has this page", "was rolled back");
   }
 
@@ -117,7 +117,7 @@ class SitesIT {
     for (int round = 1; round <= 2; round++) {
       int leader = example.swarm().leader();
       Terminal client = example.node(example.swarm().allBut(leader).getFirst());
-      String slow = variables("DELAY=25 RELEASE=slow" + round) + APP + UNDO;
+      String slow = variables("DELAY=25 RELEASE=slow" + round) + APP;
       CompletableFuture<String> deploy = Background.supply(() -> client.run(slow));
       client.await(
           "docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' app_web",
@@ -179,7 +179,7 @@ class SitesIT {
   }
 
   private static String release(int exit, String settings) {
-    return client().run(exit, variables(settings) + APP + UNDO);
+    return client().run(exit, variables(settings) + APP);
   }
 
   private static String variables(String settings) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StackKeyIT {
   private static final int RUNNER = 4;
   private static final String PASSWORD = "hunter2hunter2";
-  private static final String DEPLOY = "waggle stack deploy --keep --rollback-on-failure shop";
+  private static final String DEPLOY = "waggle stack deploy --keep shop";
   private static final String NOTES =
       """
       services:
@@ -190,8 +190,7 @@ class StackKeyIT {
                 .formatted(
                     example.hosts().address(follower, 2377),
                     keys,
-                    line.replace(
-                        "--rollback-on-failure", "--rollback-on-failure --resolve-image never")));
+                    line.replace(DEPLOY, DEPLOY + " --resolve-image never")));
     assertThat(output).doesNotContain(PASSWORD);
     return output;
   }

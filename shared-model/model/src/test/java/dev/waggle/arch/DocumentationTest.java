@@ -29,6 +29,7 @@ class DocumentationTest {
           "Cleanup",
           "CleanupAfter",
           "FailedTask",
+          "UnlessConverted",
           "CompilerThreadPriority",
           "Compose",
           "ControlAvailable",

@@ -122,7 +122,7 @@ public final class ClientAddCommand extends SwarmCommand {
         Give the three files in the directory %s to the job. With DIR for their place, it runs:
 
             export DOCKER_HOST="tcp://%s" DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH=DIR
-            waggle stack deploy --keep --rollback-on-failure %s
+            waggle stack deploy --keep %s
         """,
         directory, address, stack.orElseThrow());
   }

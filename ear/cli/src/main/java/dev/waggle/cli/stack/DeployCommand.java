@@ -9,21 +9,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 @Command(name = "stack deploy")
 public final class DeployCommand extends StackCommand.WithLogins {
   @Mixin final PlanOptions options = new PlanOptions();
   @Mixin final RolloutOptions rollout = new RolloutOptions();
 
-  @Option(names = "--rollback-on-failure")
-  boolean rollbackOnFailure;
+  @Mixin final OnFailure onFailure = new OnFailure();
 
   Duration gitLimit = Duration.ofSeconds(1);
 
   @Override
   int run(Invocation call, StackApi api) {
-    rollout.requireFollowing(rollbackOnFailure);
+    onFailure.check(rollout);
     Optional<DockerLogins> logins = registryAuth.logins(call);
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), rollout.quiet)) {
       Project project = options.project(call);
@@ -39,7 +37,7 @@ public final class DeployCommand extends StackCommand.WithLogins {
               request.body().withMessage(message.join()),
               project.records,
               request.beforeBuild(),
-              rollbackOnFailure);
+              onFailure);
     }
   }
 }

@@ -43,7 +43,7 @@ record Deployment(
       DeployRequest request,
       CheckoutRecords records,
       Optional<NewestRevision> beforeBuild,
-      boolean rollbackOnFailure) {
+      OnFailure onFailure) {
     Applied applied =
         write(
             new Write(
@@ -55,10 +55,10 @@ record Deployment(
             shouldPrompt());
     StackDeployed deployed = applied.deployed();
     deployed.record().ifPresent(record -> records.write(record, terminal));
-    return followOrUndo(applied, rollbackOnFailure);
+    return followOrUndo(applied, onFailure);
   }
 
-  int setValues(ValuesRequest request, boolean rollbackOnFailure) {
+  int setValues(ValuesRequest request, OnFailure onFailure) {
     ValuesRequest withLogins =
         request.withRegistryAuth(logins.map(all -> all.of(registries("values/plan", request))));
     Applied applied =
@@ -71,7 +71,7 @@ record Deployment(
             options.check,
             shouldPrompt());
     if (applied.deployed().changed()) {
-      return followOrUndo(applied, rollbackOnFailure);
+      return followOrUndo(applied, onFailure);
     }
     if (!options.quiet) {
       terminal.print("The values are stored. No service changes.");
@@ -79,17 +79,29 @@ record Deployment(
     return Exit.DONE;
   }
 
-  private int followOrUndo(Applied applied, boolean rollbackOnFailure) {
+  private int followOrUndo(Applied applied, OnFailure onFailure) {
     StackDeployed deployed = applied.deployed();
     int exit = follow(applied);
-    if (exit == Exit.FAILED && rollbackOnFailure && (deployed.changed() || isDeployUnconverged())) {
-      new Deployment(stack, options, api.forRollback(), terminal, logins).undo(deployed.revision());
-    } else if (exit == Exit.FAILED) {
+    if (exit != Exit.FAILED) {
+      return exit;
+    }
+    if (goesBack(deployed, onFailure)) {
+      new Deployment(stack, options, api.forRollback(), terminal, logins)
+          .undo(deployed.revision(), onFailure.always);
+    } else {
       terminal.printErr(
           "mend the cause and deploy again"
               + (deployed.revision() > 1 ? ", or run: waggle stack rollback " + stack : ""));
     }
     return exit;
+  }
+
+  /** A leader of 0.6 cannot tell if data may be converted, so there it takes the option. */
+  private boolean goesBack(StackDeployed deployed, OnFailure onFailure) {
+    return !onFailure.never
+        && deployed.revision() > 1
+        && (deployed.changed() || isDeployUnconverged())
+        && (onFailure.always || api.storesValues(stack));
   }
 
   /** Detects a rerun CI job, which changes nothing but must still roll back the failed deploy. */
@@ -110,16 +122,24 @@ record Deployment(
   int rollBack(Optional<Long> to) {
     return follow(
         write(
-            rollback(to, Optional.empty(), options.message.orElse("")),
+            rollback(
+                new RollbackRequest(
+                    to, Optional.empty(), Optional.empty(), options.message.orElse(""))),
             options.check,
             shouldPrompt()));
   }
 
-  private void undo(long failed) {
+  private void undo(long failed, boolean always) {
     try {
       terminal.print("");
       Write request =
-          rollback(Optional.empty(), Optional.of(failed), "revision " + failed + " failed");
+          rollback(
+              new RollbackRequest(
+                      Optional.empty(),
+                      Optional.of(failed),
+                      Optional.empty(),
+                      "revision " + failed + " failed")
+                  .withUnlessConverted(always ? Optional.empty() : Optional.of(true)));
       int exit = follow(write(request, Optional.empty(), false));
       String outcome = exit == Exit.DONE ? "was rolled back" : "so has its rollback";
       terminal.printErr("revision " + failed + " has failed, and " + outcome);
@@ -130,8 +150,7 @@ record Deployment(
     }
   }
 
-  private Write rollback(Optional<Long> to, Optional<Long> from, String message) {
-    RollbackRequest request = new RollbackRequest(to, from, Optional.empty(), message);
+  private Write rollback(RollbackRequest request) {
     RollbackRequest withLogins =
         request.withRegistryAuth(logins.map(all -> all.of(registries("rollback/plan", request))));
     return new Write(

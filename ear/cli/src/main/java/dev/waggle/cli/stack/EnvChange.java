@@ -31,8 +31,7 @@ public abstract class EnvChange extends StackCommand.WithLogins {
   @Mixin final StackChoice choice = new StackChoice();
   @Mixin final RolloutOptions rollout = new RolloutOptions();
 
-  @Option(names = "--rollback-on-failure")
-  boolean rollbackOnFailure;
+  @Mixin final OnFailure onFailure = new OnFailure();
 
   @Option(names = "--pending")
   boolean pending;
@@ -41,7 +40,7 @@ public abstract class EnvChange extends StackCommand.WithLogins {
 
   @Override
   int run(Invocation call, StackApi api) {
-    rollout.requireFollowing(rollbackOnFailure);
+    onFailure.check(rollout);
     List<Assignment> orders = orders(call, api);
     String names = String.join(" ", orders.stream().map(Assignment::name).toList());
     String verb =
@@ -54,7 +53,7 @@ public abstract class EnvChange extends StackCommand.WithLogins {
             ValuesRequest.of(orders)
                 .withCheckout(Optional.of(checkout))
                 .withMessage(rollout.message.orElse(verb + names)),
-            rollbackOnFailure);
+            onFailure);
   }
 
   private static List<Assignment> withoutValues(List<String> names, Assignment.Verb verb) {

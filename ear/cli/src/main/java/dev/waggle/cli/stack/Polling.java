@@ -3,9 +3,13 @@ package dev.waggle.cli.stack;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** The pause between polls, and the minimum timeout of a request near the deadline. */
-record Polling(Duration pause, Duration minTimeout) {
-  static final Polling DEFAULT = new Polling(Duration.ofMillis(500), Duration.ofSeconds(10));
+/**
+ * @param minTimeout of a request near the deadline
+ * @param silence after which a command says what it waits for
+ */
+record Polling(Duration pause, Duration minTimeout, Duration silence) {
+  static final Polling DEFAULT =
+      new Polling(Duration.ofMillis(500), Duration.ofSeconds(10), Duration.ofSeconds(55));
 
   Deadline start(Duration time) {
     return new Deadline(this, System.nanoTime() + time.toNanos());

@@ -14,6 +14,7 @@ import dev.waggle.model.task.CheckOutput;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
   private static final int LOG_LINES = 20;
 
   /** A Java exception with its causes has hundreds of frames. */
-  private static final int READ_LINES = 500;
+  private static final int READ_LINES = 2_000;
 
   private static final int LONGEST_LINE = 1_000;
   private static final int MAX_LOGS = 3;
@@ -56,7 +57,7 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
     long began = System.nanoTime();
     do {
       StackStatus current =
-          api.status(stack)
+          api.status(stack, revision)
               .orElseThrow(
                   () -> new Failure(Exit.UNKNOWN, "somebody has removed the stack " + stack));
       if (current.revision() > revision) {
@@ -78,6 +79,10 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
         return failed ? reportFailure(current) : reportSuccess(current, isFresh, started);
       }
       pending = parts(current, Rollout.PROGRESSING);
+      api.sayStillWaiting(
+          pending.isEmpty()
+              ? Stream.of("the new tasks must stay up")
+              : pending.stream().map(RolloutFollower::line));
       if (System.nanoTime() - began > PATIENCE.toNanos()) {
         adviceWhileWaiting(stack, pending).filter(advised::add).forEach(progress);
       }
@@ -125,7 +130,7 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
   private int reportFailure(StackStatus current) {
     List<StackStatus.Part> failed = parts(current, Rollout.FAILED);
     for (StackStatus.Part part : failed) {
-      // Somebody else changed the service. Not FAILED, or --rollback-on-failure would undo that.
+      // Somebody else changed the service. Not FAILED, or the rollback would undo that.
       if (part.has(Reason.OVERTAKEN)) {
         throw superseded(current.stack(), current.revision(), "a change of " + part.name());
       }
@@ -168,15 +173,47 @@ record RolloutFollower(StackApi api, Terminal terminal, Consumer<String> progres
   }
 
   private void printLog(StackStatus.Part part) {
-    String log = "/tasks/" + part.failedTask().orElseThrow() + "/logs?stdout=1&stderr=1&tail=";
-    List<String> lines = StackFrames.fold(api.tryLog(log + READ_LINES));
-    lines.stream()
-        .skip(Math.max(0, lines.size() - LOG_LINES))
-        .forEach(
-            text -> terminal.print("  " + part.name() + " | " + Printable.cut(text, LONGEST_LINE)));
+    String last = part.failedTask().orElseThrow();
+    List<String> first =
+        part.firstFailedTask()
+            .filter(id -> !id.equals(last) && id.matches(StackCommand.PATH_SAFE))
+            .map(this::excerpt)
+            .orElse(List.of());
+    List<String> lines = excerpt(last);
+    // The first attempt may have the cause, or have failed only because it came too early.
+    boolean differ = !first.isEmpty() && !withoutDigits(first).equals(withoutDigits(lines));
+    if (differ) {
+      print(part.name() + " (first attempt)", first);
+    }
+    print(part.name(), lines);
     if (part.has(Reason.UNHEALTHY)) {
       printCheckOutput(part);
     }
+  }
+
+  /** Some languages put the message before the frames, and others after them. */
+  private List<String> excerpt(String task) {
+    List<String> lines =
+        StackFrames.fold(
+            api.tryLog("/tasks/" + task + "/logs?stdout=1&stderr=1&tail=" + READ_LINES));
+    int hidden = lines.size() - 2 * LOG_LINES;
+    if (hidden <= 1) {
+      return lines;
+    }
+    List<String> ends = new ArrayList<>(lines.subList(0, LOG_LINES));
+    ends.add("[" + hidden + " more lines]");
+    ends.addAll(lines.subList(LOG_LINES + hidden, lines.size()));
+    return ends;
+  }
+
+  /** Times and process ids differ in each attempt. */
+  private static List<String> withoutDigits(List<String> lines) {
+    return lines.stream().map(line -> line.replaceAll("\\d+", "")).toList();
+  }
+
+  private void print(String source, List<String> lines) {
+    lines.forEach(
+        text -> terminal.print("  " + source + " | " + Printable.cut(text, LONGEST_LINE)));
   }
 
   /** Strips Docker's stream headers. The log of a task with a TTY has none. */

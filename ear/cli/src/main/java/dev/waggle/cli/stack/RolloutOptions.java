@@ -1,6 +1,5 @@
 package dev.waggle.cli.stack;
 
-import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Matches;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,10 +28,4 @@ final class RolloutOptions {
 
   @Option(names = {"-d", "--detach"})
   boolean detach;
-
-  void requireFollowing(boolean rollbackOnFailure) {
-    Failure.require(
-        !(detach && rollbackOnFailure),
-        "--rollback-on-failure must follow the rollout: leave out --detach");
-  }
 }

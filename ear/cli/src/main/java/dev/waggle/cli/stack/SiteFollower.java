@@ -48,6 +48,7 @@ record SiteFollower(StackApi api, Terminal terminal, Consumer<String> progress) 
                   : "  " + site.url() + " waits for the proxy");
         }
       }
+      api.sayStillWaiting(pending.stream().map(SiteFollower::line));
       api.pause();
     }
   }

@@ -34,6 +34,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The client of the stack API. It retries while the swarm has no leader or does not answer. That is
@@ -64,6 +66,7 @@ final class StackApi {
   private Polling.Deadline timeoutEnd;
 
   private boolean hasConnected;
+  private long spokeNanos = System.nanoTime();
   private boolean mayHaveWritten;
   private String writtenStack = "NAME";
 
@@ -101,7 +104,15 @@ final class StackApi {
 
   /** Empty if there is no such stack. */
   Optional<StackStatus> status(String stack) {
-    HttpAnswer answer = read("GET", stack, "status", "");
+    return statusOf(read("GET", stack, "status", ""));
+  }
+
+  /** That of a later revision if it has overtaken this one. A leader of 0.6 takes any for that. */
+  Optional<StackStatus> status(String stack, long revision) {
+    return statusOf(read("GET", stack, "status?revision=" + revision, ""));
+  }
+
+  private Optional<StackStatus> statusOf(HttpAnswer answer) {
     return isMissing(answer)
         ? Optional.empty()
         : Optional.of(EngineJson.api().fromJson(body(answer), StackStatus.class));
@@ -205,6 +216,7 @@ final class StackApi {
   /** Starts the timeout. Empty if nothing was written, and the caller should plan again. */
   Optional<StackDeployed> write(String stack, String route, Object request, boolean mayPlanAgain) {
     writtenStack = stack;
+    spokeNanos = System.nanoTime();
     deadline = polling.start(timeout);
     timeoutEnd = deadline;
     HttpAnswer answer = send("POST", path(stack, route), EngineJson.api().toJson(request), true);
@@ -253,6 +265,17 @@ final class StackApi {
     HttpAnswer answer = send("GET", Paths.SETTINGS, "", false);
     if (answer.status() != 403) {
       body(answer);
+    }
+  }
+
+  /** Speaks also under {@code --quiet}, because CI systems end a silent job. */
+  void sayStillWaiting(Stream<String> subjects) {
+    long now = System.nanoTime();
+    if (now - spokeNanos >= polling.silence().toNanos()) {
+      spokeNanos = now;
+      terminal.printErr(
+          "still waiting, for up to %s s more: %s"
+              .formatted(secondsLeft(), subjects.collect(Collectors.joining("; "))));
     }
   }
 

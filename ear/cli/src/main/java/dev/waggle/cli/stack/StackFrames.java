@@ -6,8 +6,13 @@ import java.util.regex.Pattern;
 
 /** Shortens stack traces, so that a log's last lines show the cause. The console has frames.js. */
 final class StackFrames {
+  /** Of Java, Node.js and .NET; of Ruby; of PHP; of Go, which takes two lines. */
   private static final Pattern FRAME =
-      Pattern.compile("\\s+(at .*(\\(|:\\d)|\\.\\.\\. \\d+ (more|common frames omitted))");
+      Pattern.compile(
+          "\\s+(at .*(\\(|:\\d)|\\.\\.\\. \\d+ (more|common frames omitted))"
+              + "|\\s+from \\S+:\\d|\\S+:\\d+:in [`'][^']*'$"
+              + "|#\\d+ \\S+\\(\\d+\\): "
+              + "|[\\w./*()-]++[\\p{XDigit}x{}?,. ]*+\\)?(?<=\\))$|\\t\\S+\\.go:\\d");
 
   private StackFrames() {}
 

@@ -160,6 +160,42 @@ class DeploymentTest {
     assertThat(user.err).contains("shop_web has failed: exit 7", "waggle stack rollback shop");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          deploy | 2 | true | 1 | true
+          env set A=b | 2 | true | 1 | true
+          deploy --rollback-on-failure | 2 | true | 1 | false
+          deploy --no-rollback-on-failure | 2 | true | 0 | false
+          env set A=b --no-rollback-on-failure | 2 | true | 0 | false
+          deploy | 1 | true | 0 | false
+          deploy | 2 | false | 0 | false
+          """)
+  void a_failed_release_goes_back_by_default(
+      String line, int revision, boolean isNewLeader, int rollbacks, boolean isCareful) {
+    if (isNewLeader) {
+      user.answer("defaults", json(200, "{'Dialect':'compose','Rules':2,'Kept':{}}"));
+    }
+    user.answer(
+        "status", status(revision, "failed"), status(revision, "failed"), status(3, "converged"));
+    if (line.startsWith("env")) {
+      user.answer("status", status(2, "failed"), status(3, "converged"));
+    }
+    user.answer("deploy", stored(revision));
+    user.answer("values/plan", plan("c1", WEB));
+    user.answer("values", json(200, "[]"), stored(2));
+    user.answer("rollback/plan", backTo(1));
+    user.answer("rollback", stored(3));
+    assertThat(user.type(line)).as(user.err).isEqualTo(Exit.FAILED);
+    assertThat(user.targets).anyMatch(target -> target.endsWith("status?revision=" + revision));
+    assertThat(user.sent("rollback"))
+        .hasSize(rollbacks)
+        .allMatch(body -> body.contains("UnlessConverted") == isCareful);
+    assertThat(user.err).contains(rollbacks == 1 ? "was rolled back" : "mend the cause");
+  }
+
   @Test
   void a_rollback_on_failure_names_its_revision_and_is_still_a_failure() {
     user.answer("status", NO_STACK, status(2, "failed"), status(3, "converged"));

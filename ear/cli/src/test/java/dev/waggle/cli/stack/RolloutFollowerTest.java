@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.testing.FakeNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A deploy while a service that it has not changed is in trouble. */
 class RolloutFollowerTest {
@@ -81,6 +85,41 @@ class RolloutFollowerTest {
             "at a.Net.connect(Native Method) ~[na:na] [+40 more]",
             "at least one",
             "at most two");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\tfrom /gems/step.rb:4:in 'call'\n",
+        "/gems/step.rb:4:in 'Step#call'\n",
+        "#7 /app/Step.php(4): Step->call()\n",
+        "main.(*Step).call(0xc0001, {0x4b, 0x2?})\n\t/app/step.go:4 +0x1d\n"
+      })
+  void the_message_shows_between_a_long_start_and_the_frames(String frame) {
+    user.answer("status", Session.status(2, "failed"));
+    String log = "begin\n" + "boot\n".repeat(90) + "key not found\n" + frame.repeat(40);
+    user.answer("/tasks/t1/logs", FakeNode.json(200, log));
+    assertThat(user.type("deploy -q")).isEqualTo(Exit.FAILED);
+    assertThat(user.out).contains("| begin", "| key not found", "[53 more lines]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"no column, true", "12:00 dirty, false"})
+  void the_first_attempt_shows_if_it_said_something_else(String first, boolean shows) {
+    user.answer("status", Session.status(2, "failed", "exit 1','FirstFailedTask':'t0"));
+    user.answer("/tasks/t0/logs", FakeNode.json(200, first));
+    user.answer("/tasks/t1/logs", FakeNode.json(200, "12:07 dirty"));
+    assertThat(user.type("deploy -q")).isEqualTo(Exit.FAILED);
+    assertThat(user.out.contains("(first attempt) | " + first)).isEqualTo(shows);
+    assertThat(user.out).contains("shop_web | 12:07 dirty");
+  }
+
+  @Test
+  void a_quiet_deploy_says_what_it_waits_for() {
+    user.silence = Duration.ZERO;
+    user.answer("status", Session.NO_STACK, status("progressing"), status("converged"));
+    assertThat(user.type("deploy -q")).isZero();
+    assertThat(user.err).containsPattern("still waiting.*shop_web 1/1");
   }
 
   @Test

@@ -43,6 +43,7 @@ final class Session {
   boolean onTerminal;
   Duration pause = Duration.ofMillis(1);
   Duration shortestRequest = Duration.ofMinutes(1);
+  Duration silence = Duration.ofHours(1);
   String out = "";
   String err = "";
   private final Path home;
@@ -99,7 +100,7 @@ final class Session {
                       onTerminal,
                       onTerminal)),
               command -> {
-                ((StackCommand) command).polling = new Polling(pause, shortestRequest);
+                ((StackCommand) command).polling = new Polling(pause, shortestRequest, silence);
                 if (command instanceof DeployCommand deploy) {
                   deploy.gitLimit = Duration.ofMinutes(1);
                 }

@@ -42,6 +42,8 @@ public record StackStatus(
    * @param text what it waits for or why it has failed; it holds no time, so it changes rarely
    * @param failedTask id of the task whose error and log best explain the failure
    * @param awaited the dependency that it waits for, if that does not run or is not healthy
+   * @param firstFailedTask id of the rollout's first task that failed. Later ones may only report
+   *     what it has left behind
    */
   public record Part(
       String id,
@@ -52,7 +54,8 @@ public record StackStatus(
       String text,
       Optional<String> failedTask,
       List<Reason> reasons,
-      Optional<String> awaited) {
+      Optional<String> awaited,
+      Optional<String> firstFailedTask) {
     public Part {
       reasons = List.copyOf(reasons);
     }
@@ -70,12 +73,18 @@ public record StackStatus(
       Stream<Reason> quoted = Stream.of(Reason.values()).filter(one -> one.isIn(text));
       List<Reason> reasons = Stream.concat(Stream.of(known), quoted).toList();
       Optional<String> awaited = FrozenText.HEALTH_WAIT.find(text, 1);
-      return new Part(id, name, state, ready, wanted, text, failedTask, reasons, awaited);
+      return new Part(
+          id, name, state, ready, wanted, text, failedTask, reasons, awaited, Optional.empty());
     }
 
     public Part with(Reason reason) {
       List<Reason> all = Stream.concat(reasons.stream(), Stream.of(reason)).toList();
-      return new Part(id, name, state, ready, wanted, text, failedTask, all, awaited);
+      return new Part(
+          id, name, state, ready, wanted, text, failedTask, all, awaited, firstFailedTask);
+    }
+
+    public Part withFirstFailedTask(Optional<String> task) {
+      return new Part(id, name, state, ready, wanted, text, failedTask, reasons, awaited, task);
     }
 
     /** Names the trouble of a service that a command does not answer for. */

@@ -75,7 +75,7 @@ final class StackOperations {
     api.post(
             STACK + "rollback",
             "rollBackStack",
-            "Restores a revision, as a new one. The default is the newest earlier one that converged. With From, that revision must still be the newest.")
+            "Restores a revision, as a new one. The default is the newest earlier one that converged. With From, only that revision is undone, unless a later one has changed its services.")
         .takes(RollbackRequest.class)
         .mayAnswer(409, CHANGED)
         .answers(StackDeployed.class);
@@ -117,6 +117,8 @@ final class StackOperations {
             STACK + "status",
             "stackStatus",
             "Says how far the rollout is, and what others have changed since. Decide by Verdict, State and Reasons, not by Text. Later versions may add reasons.")
+        .number(
+            "revision", "Answer for this revision, unless a later one has changed its services.")
         .answers(StackStatus.class);
     api.get(
             STACK + "defaults",

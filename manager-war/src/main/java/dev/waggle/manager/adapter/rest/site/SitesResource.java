@@ -4,6 +4,7 @@ import dev.waggle.manager.adapter.rest.KeyScope;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.commands.stack.SiteVerdict;
+import dev.waggle.manager.core.deciders.stack.Overlap;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.reading.site.SiteSource;
 import dev.waggle.manager.core.state.decision.Proposals;
@@ -55,10 +56,11 @@ public class SitesResource {
     }
     SiteCheck check = sites.check(name, request);
     // Read again: the answers may be those of a revision that was stored meanwhile.
-    Stack stack = Stack.existing(proposals.read(), name).orThrow();
-    if (stack.newestNumber() == request.revision()) {
+    Optional<Stack> stack =
+        new Overlap(Stack.existing(proposals.read(), name).orThrow()).asOf(request.revision());
+    if (stack.isPresent()) {
       stack
-          .newest()
+          .flatMap(Stack::newest)
           .flatMap(newest -> SiteVerdict.of(newest, request, check))
           .ifPresent(proposals::submit);
     } else if (!check.sites().isEmpty()) {

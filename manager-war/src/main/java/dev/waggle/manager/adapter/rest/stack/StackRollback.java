@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.rest.stack;
 
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.manager.core.commands.data.deploy.Specs;
+import dev.waggle.manager.core.commands.stack.FailedRelease;
 import dev.waggle.manager.core.commands.stack.RollbackTarget;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
@@ -11,6 +12,7 @@ import dev.waggle.manager.core.commands.stackkey.KeyValues;
 import dev.waggle.manager.core.commands.stackvalues.ValueRollback;
 import dev.waggle.manager.core.commands.stackvalues.ValueUpdate;
 import dev.waggle.manager.core.commands.stackvalues.ValueUses;
+import dev.waggle.manager.core.deciders.stack.Overlap;
 import dev.waggle.manager.core.deciders.stack.RevisionValues;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -81,7 +84,12 @@ public final class StackRollback {
   }
 
   private void prepare(StackRevision target) {
-    ValueRollback values = new ValueRollback(stack, target, request.from().isPresent());
+    ValueRollback values =
+        new ValueRollback(
+            stack,
+            target,
+            request.from(),
+            request.from().map(from -> ofOthers(from, target)).orElse(_ -> false));
     UnaryOperator<DesiredStack> patch =
         values.restoresWhatRan()
             ? UnaryOperator.identity()
@@ -92,6 +100,11 @@ public final class StackRollback {
     ValueUpdate update = values.update(key.isPresent());
     withValues =
         wanted -> withNotes(patch.apply(wanted), values.notes()).withValues(Optional.of(update));
+  }
+
+  private LongPredicate ofOthers(long failed, StackRevision target) {
+    List<String> spared = FailedRelease.of(stack, failed).ofOthers(target);
+    return number -> number > failed || new Overlap(stack).changedOnly(number, spared);
   }
 
   private UnaryOperator<DesiredStack> patch(

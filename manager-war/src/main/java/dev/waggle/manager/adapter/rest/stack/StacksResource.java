@@ -11,6 +11,7 @@ import dev.waggle.manager.core.commands.stackvalues.KeptInputs;
 import dev.waggle.manager.core.commands.stackvalues.ValueCommands;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
+import dev.waggle.manager.core.deciders.stack.Overlap;
 import dev.waggle.manager.core.deciders.stack.RevisionDifference;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackReport;
@@ -219,8 +220,13 @@ public class StacksResource {
 
   @GET
   @Path("status")
-  public StackStatus status(@PathParam("stack") String name) {
-    return StackReport.status(existing(name));
+  public StackStatus status(
+      @PathParam("stack") String name, @QueryParam("revision") @DefaultValue("0") String revision) {
+    if (!revision.matches("\\d{1,10}")) {
+      throw RejectedException.badParameter("revision must be a number from the stack's history");
+    }
+    Stack stack = existing(name);
+    return StackReport.status(new Overlap(stack).asOf(Long.parseLong(revision)).orElse(stack));
   }
 
   @GET

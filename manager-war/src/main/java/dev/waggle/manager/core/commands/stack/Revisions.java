@@ -48,7 +48,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
       return newest.number();
     }
     long number = before.newestNumber();
-    if (newest != null && newest.isRollingOut()) {
+    if (newest != null && newest.isRollingOut() && !isLeftAlone(written)) {
       recordFinalState(newest);
     }
     if (changed
@@ -159,6 +159,12 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         && before.memory().rules() == wanted.memory().rules()
         && newest.leftOver().equals(written.leftOver())
         && Drift.of(before, newest).isEmpty();
+  }
+
+  /** Whether the newest revision's rollout goes on beside this one, and is judged by itself. */
+  private boolean isLeftAlone(StackWriter.Written written) {
+    List<String> released = RolloutScope.of(before).released();
+    return !released.isEmpty() && written.leftOver().containsAll(released);
   }
 
   /** Records the final state of a revision whose rollout was still being watched. */

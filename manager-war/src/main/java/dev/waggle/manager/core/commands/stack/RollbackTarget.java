@@ -12,10 +12,13 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -25,28 +28,26 @@ import dev.waggle.model.stack.StackContent;
 import dev.waggle.model.stack.StackPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds a rollback's desired state from a stored revision. Nothing is parsed or pulled. */
 public final class RollbackTarget {
   private RollbackTarget() {}
 
   public static StackRevision choose(Stack stack, RollbackRequest request) {
-    if (request.from().filter(from -> from != stack.newestNumber()).isPresent()) {
-      throw RejectedException.conflict(
-          "revision %s is no longer the newest of stack %s: nothing was rolled back. Choose a revision from \"waggle stack history\""
-              .formatted(request.from().get(), stack.name()));
-    }
+    Stack seen = request.from().map(from -> FailedRelease.of(stack, from).stack()).orElse(stack);
     return request
         .revision()
         .map(number -> stack.revision(number).orThrow())
         .or(() ->
             stack.newest().filter(newest -> request.from().isEmpty() && hasDrifted(stack, newest)))
-        .or(() -> Stack.lastGood(stack.revisions()))
+        .or(() -> Stack.lastGood(seen.revisions()))
         .orElseThrow(() ->
             RejectedException.badParameter(
                 "stack "
@@ -65,7 +66,10 @@ public final class RollbackTarget {
     }
     StackContent content = target.content();
     List<String> spared = new ArrayList<>(spared(stack, target));
-    if (request.from().isPresent()) {
+    Optional<FailedRelease> failed = request.from().map(from -> FailedRelease.of(stack, from));
+    List<String> ofOthers = failed.map(one -> one.ofOthers(target)).orElse(List.of());
+    spared.addAll(ofOthers);
+    if (failed.isPresent()) {
       // Nobody is there to consent to the empty data, and the other services must not wait.
       stack.services().stream()
           .filter(service -> Stopped.isByReset(service.spec()))
@@ -73,6 +77,13 @@ public final class RollbackTarget {
     }
     List<ServiceSpec> services =
         content.services().stream().filter(spec -> !spared.contains(spec.nameOrEmpty())).toList();
+    if (request.unlessConverted().orElse(false)) {
+      failed.ifPresent(one -> one.requireUnconvertedData(target, services));
+    }
+    Set<String> foreignPayloads =
+        payloadNames(
+            ofOthers.stream().flatMap(name -> stack.service(name).stream()).map(Service::spec));
+    foreignPayloads.removeAll(payloadNames(services.stream()));
     services.forEach(spec ->
         UsedPayloads.missing(stack.state(), PayloadReferences.resolved(stack.state(), spec))
             .ifPresent(missing -> {
@@ -93,6 +104,7 @@ public final class RollbackTarget {
     }
     List<PayloadSpec> payloads =
         content.payloads().stream()
+            .filter(owned -> !foreignPayloads.contains(owned.name()))
             .flatMap(owned -> StackPayloads.of(stack.state(), owned).stream())
             // Tokens expire, so the newest registry credentials stay.
             .filter(spec -> Labels.registry(spec).isEmpty())
@@ -119,6 +131,17 @@ public final class RollbackTarget {
         spared,
         SentLogins.of(request.registryAuth()),
         Optional.empty());
+  }
+
+  private static Set<String> payloadNames(Stream<ServiceSpec> services) {
+    return services
+        .map(spec -> spec.taskTemplateOrEmpty().containerOrEmpty())
+        .flatMap(container ->
+            Stream.concat(
+                container.secretsOrEmpty().stream().map(SecretReference::secretName),
+                container.configsOrEmpty().stream().map(ConfigReference::configName)))
+        .flatMap(Optional::stream)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** Returns the services that the target left alone, unless they were changed or pruned since. */

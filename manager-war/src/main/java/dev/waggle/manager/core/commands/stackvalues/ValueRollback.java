@@ -13,10 +13,12 @@ import dev.waggle.model.values.ValueKey;
 import dev.waggle.model.values.ValueSheet;
 import dev.waggle.model.values.ValueUse;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,26 +30,31 @@ public final class ValueRollback {
   private final Stack stack;
   private final StackRevision target;
   private final ValueSheet sheet;
+  private final LongPredicate isOfOthers;
+  private final Set<ValueKey> kept = new HashSet<>();
   private final boolean hasFailed;
   private final boolean restoresWhatRan;
 
   /**
-   * @param isAutomatic whether a deploy undoes its own revision
+   * @param failed the revision that its own deploy undoes
+   * @param isOfOthers the revisions whose services do not go back, so that their values stay
    */
-  public ValueRollback(Stack stack, StackRevision target, boolean isAutomatic) {
+  public ValueRollback(
+      Stack stack, StackRevision target, Optional<Long> failed, LongPredicate isOfOthers) {
+    this.isOfOthers = isOfOthers;
     this.stack = stack;
     this.target = target;
     sheet = new ValueSheet(stack.values());
-    StackRevision newest = stack.newest().orElseThrow();
-    hasFailed = isAutomatic || !newest.isGood();
-    long good = stack.goodBefore(newest.number());
+    StackRevision undone = stack.revision(failed.orElse(stack.newestNumber())).orThrow();
+    hasFailed = failed.isPresent() || !undone.isGood();
+    long good = stack.goodBefore(undone.number());
 
     if (hasFailed) {
       undo(Math.max(good, target.number()));
       for (RevisedValue brought : sheet.changes()) {
         sheet
             .pending()
-            .put(brought.key(), new RevisedValue(brought.key(), brought.value(), newest.number()));
+            .put(brought.key(), new RevisedValue(brought.key(), brought.value(), undone.number()));
       }
     }
     // A secret that was replaced by hand meanwhile is no part of the failed release.
@@ -60,9 +67,14 @@ public final class ValueRollback {
   }
 
   private void undo(long after) {
-    sheet.base().undo().reversed().stream()
-        .filter(old -> old.revision() > after)
-        .forEach(old -> sheet.put(old.key(), old.value()));
+
+    for (RevisedValue old : sheet.base().undo().reversed()) {
+      if (isOfOthers.test(old.revision())) {
+        kept.add(old.key());
+      } else if (old.revision() > after && !kept.contains(old.key())) {
+        sheet.put(old.key(), old.value());
+      }
+    }
   }
 
   /** Whether the target's specs can be taken as they are. */
@@ -86,7 +98,9 @@ public final class ValueRollback {
 
   /** A tag belongs to its release. Otherwise the next deploy would bring the undone image again. */
   public void restoreImages(ValueSheet ran, Map<Input, Set<ValueUse>> uses) {
-    variables(uses, ValueUse.IMAGE).forEach(name -> copyVariable(ran, name, sheet));
+    variables(uses, ValueUse.IMAGE)
+        .filter(name -> kept.stream().noneMatch(key -> key.name().equals(name)))
+        .forEach(name -> copyVariable(ran, name, sheet));
   }
 
   /**

@@ -81,8 +81,10 @@ public record PortWait(Task task, PortConfig port, long endMillis, boolean isOve
             .map(PortWait::endMillis)
             .toList();
     if (ends.stream().anyMatch(end -> end <= nowMillis)) {
-      StackRevision newest = stack.newest().orElseThrow();
-      draft.put(newest.withBaseline(newest.baseline().map(one -> one.judgedAt(nowMillis))));
+      // The stack may be a view of an earlier revision.
+      StackRevision stored =
+          new Stack(draft.state(), stack.name()).revision(stack.newestNumber()).orThrow();
+      draft.put(stored.withBaseline(stored.baseline().map(one -> one.judgedAt(nowMillis))));
     }
     return ends.stream().mapToLong(end -> end).filter(end -> end > nowMillis).min();
   }

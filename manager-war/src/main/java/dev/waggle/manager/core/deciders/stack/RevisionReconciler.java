@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Marks a stack's newest revision as converged, and stores what has run of one that is not good.
- * Removes the revisions together with the stack's last service, because they may contain passwords.
+ * Marks a revision that is not overtaken as converged, and stores what has run of one that is not
+ * good. Removes the revisions together with the stack's last service, because they may contain
+ * passwords.
  */
 public final class RevisionReconciler implements Decider {
   /** Minimum delay before a check. A check reads all of the stack's tasks, so it is batched. */
@@ -43,7 +44,9 @@ public final class RevisionReconciler implements Decider {
         RemovedStacks.add(draft, new Stack(draft.state(), name));
         keepValues(draft, context, name);
         revisions.forEach(draft::remove);
-      } else if (!revisions.isEmpty() && !revisions.getFirst().isGood()) {
+      } else if (!revisions.isEmpty()
+          && (!revisions.getFirst().isGood()
+              || revisions.stream().anyMatch(StackRevision::isRollingOut))) {
         long tasks =
             draft.state().servicesOfStack(name).stream()
                 .mapToLong(service -> draft.state().taskCountOf(service.id()))
@@ -59,13 +62,18 @@ public final class RevisionReconciler implements Decider {
     for (String name : due) {
       dueMillis.remove(name);
       Stack stack = new Stack(draft.state(), name);
-      stack
-          .newest()
-          .filter(StackRevision::isRollingOut)
-          .ifPresent(newest -> check(draft, stack, newest, now));
+      for (StackRevision revision : stack.revisions()) {
+        if (revision.isRollingOut()) {
+          new Overlap(stack)
+              .asOf(revision.number())
+              .ifPresent(view -> {
+                check(draft, view, revision, now);
+                PortWait.judge(draft, view, now)
+                    .ifPresent(at -> dueMillis.merge(name, at, Math::min));
+              });
+        }
+      }
       observeRuns(draft, name, now);
-      PortWait.judge(draft, new Stack(draft.state(), name), now)
-          .ifPresent(at -> dueMillis.merge(name, at, Math::min));
     }
   }
 
@@ -116,7 +124,8 @@ public final class RevisionReconciler implements Decider {
     }
   }
 
-  private void check(Draft draft, Stack stack, StackRevision newest, long nowMillis) {
+  private void check(Draft draft, Stack stack, StackRevision stored, long nowMillis) {
+    StackRevision newest = stack.newest().orElseThrow();
     RolloutScope scope = RolloutScope.of(stack);
     List<ServiceRollout> services =
         StackReport.awaitedServices(newest)
@@ -130,9 +139,9 @@ public final class RevisionReconciler implements Decider {
         && StackReport.status(stack).verdictOrState() != Rollout.FAILED) {
       long steadyAt = services.stream().mapToLong(ServiceRollout::steadyAtMillis).max().orElse(0);
       if (steadyAt <= nowMillis) {
-        draft.put(new RevisionRuns(stack, newest).withState(Rollout.CONVERGED));
+        draft.put(new RevisionRuns(stack, stored).withState(Rollout.CONVERGED));
       } else {
-        dueMillis.put(stack.name(), steadyAt);
+        dueMillis.merge(stack.name(), steadyAt, Math::min);
       }
     }
   }

@@ -7,6 +7,7 @@ import dev.waggle.model.stack.Baseline;
 import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.StackStatus.Part;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,11 +26,21 @@ public record RolloutScope(Stack stack) {
 
   /** Also true of a service that no earlier good revision has. */
   public boolean differsFromGood(String service) {
-    ServiceSpec good = goodSpec(service).orElse(null);
-    ServiceSpec now = stack.newest().flatMap(newest -> newest.specOf(service)).orElse(null);
-    return good == null
-        || now == null
-        || (!good.equals(now) && !StackFields.coarse(good, now).isEmpty());
+    return differ(goodSpec(service), stack.newest().flatMap(newest -> newest.specOf(service)));
+  }
+
+  static boolean differ(Optional<ServiceSpec> old, Optional<ServiceSpec> next) {
+    return old.isEmpty()
+        || next.isEmpty()
+        || (!old.equals(next) && !StackFields.coarse(old.get(), next.get()).isEmpty());
+  }
+
+  /** Returns the services that the revision gives a spec that has not worked before. */
+  public List<String> released() {
+    return stack.newest().stream()
+        .flatMap(StackReport::awaitedServices)
+        .filter(this::differsFromGood)
+        .toList();
   }
 
   /**

@@ -252,17 +252,27 @@ public final class ServiceRollout {
   }
 
   private Part progress(Rollout rollout, long ready, long wanted, String text, Reason... known) {
-    return Part.of(
-        service.key(),
-        service.name(),
-        rollout,
-        ready,
-        wanted,
-        ExitMessages.plain(text),
-        rollout == Rollout.FAILED && service.hold().isEmpty()
-            ? slots().lastFailed().map(Task::key)
-            : Optional.empty(),
-        known);
+    Part part =
+        Part.of(
+            service.key(),
+            service.name(),
+            rollout,
+            ready,
+            wanted,
+            ExitMessages.plain(text),
+            rollout == Rollout.FAILED && service.hold().isEmpty()
+                ? slots().lastFailed().map(Task::key)
+                : Optional.empty(),
+            known);
+    return part.withFirstFailedTask(
+        part.failedTask()
+            .flatMap(_ ->
+                state
+                    .streamTasksOf(service.id())
+                    .filter(task -> task.bookkeeping().createdAtMillis() >= sinceMillis)
+                    .filter(slots()::hasFailed)
+                    .min(SpecSlots.BY_AGE))
+            .map(Task::key));
   }
 
   /** Returns when all running tasks will have survived the monitor period. */

@@ -132,7 +132,12 @@ public record Stack(ClusterState state, String name) {
     if (revision.source().isPresent() && !revision.leftOver().contains(service)) {
       return Optional.of(revision);
     }
-    long from = revision.summary().target().orElse(revision.number() - 1);
+    long from =
+        revision
+            .summary()
+            .target()
+            .filter(_ -> !revision.leftOver().contains(service))
+            .orElse(revision.number() - 1);
     return revisions().stream()
         .filter(one -> one.number() <= from)
         .findFirst()

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.reading.site;
 
+import dev.waggle.manager.core.deciders.stack.Overlap;
 import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.reading.site.Answer.Kind;
@@ -200,7 +201,7 @@ public final class SiteTracker {
     long began = began(request, now);
     Map<Watched, SiteJudgement> judged = judged(stack, began);
     SiteDeployCheck check =
-        SiteDeployCheck.of(new Stack(state, stack), judged.values(), request, began);
+        SiteDeployCheck.of(asOf(stack, request), judged.values(), request, began);
     return begin(
         Trigger.DEPLOY,
         of(stack)
@@ -264,9 +265,14 @@ public final class SiteTracker {
     return sites.values().stream().map(watched -> status(watched, SiteJudgement::cause)).toList();
   }
 
-  /** Judges the sites of the stack's newest revision. */
+  private Stack asOf(String name, SiteCheck.Request request) {
+    Stack stack = new Stack(state, name);
+    return new Overlap(stack).asOf(request.revision()).orElse(stack);
+  }
+
+  /** Judges the sites of the request's revision, or of the newest if that has overtaken it. */
   public SiteCheck check(String stack, SiteCheck.Request request, long now) {
-    Stack stored = new Stack(state, stack);
+    Stack stored = asOf(stack, request);
     long began = began(request, now);
     Map<Watched, SiteJudgement> judged = judged(stack, began);
     SiteDeployCheck check = SiteDeployCheck.of(stored, judged.values(), request, began);

@@ -2,6 +2,8 @@ package dev.waggle.manager.core.commands.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.deciders.stack.Overlap;
+import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.stack.Rollout;
 import java.util.List;
@@ -61,6 +63,15 @@ class PortWaitTest extends SiteDeploys {
     assertThat(after(65)).isEqualTo(Rollout.FAILED);
     assertThat(shop.status().services().getFirst().text()).startsWith("port 8080 answered before");
     assertThat(shop.rollBack().target()).contains(1L);
+  }
+
+  @Test
+  void the_wait_ends_also_beside_the_deploy_of_another_service() {
+    releaseThatIsSilent();
+    shop.deploy("services: {web: {image: 'web:2', profiles: [later]}, api: {image: 'api:1'}}");
+    shop.world.pass(300);
+    assertThat(StackReport.status(new Overlap(shop.stack()).asOf(2).orElseThrow()).verdict())
+        .contains(Rollout.FAILED);
   }
 
   @ParameterizedTest
