@@ -28,7 +28,7 @@ const TYPING_MS = 350;
 
 /**
  * A plan, and the one request that carries it out. `plain` is its body for "Show as a command".
- * `consent` names old or empty data. The user must type it.
+ * `consent` names the data at risk. The user must type it.
  * @typedef {{plan: import("../types.js").Plan, path: string, body: object, plain?: object,
  *   rows?: unknown, repeatable?: boolean, consent?: string}} Made
  */
@@ -194,7 +194,7 @@ class PlanDialog {
         ${this.changedMeanwhile && current ? html`<div id="changed-meanwhile" tabindex="-1" role="alert">${notice("warn", changed)}</div>` : nothing}
         ${proposal.intro ? html`<div class="muted">${proposal.intro}</div>` : nothing}
         ${this.fields.map((spec) => field(spec, refusal))}
-        ${made?.consent ? field({ name: "consent", label: `This plan uses old or reset data. To confirm, type ${made.consent}`, value: this.values.consent, mono: true }) : nothing}
+        ${made?.consent ? field({ name: "consent", label: `This plan puts data at risk. To confirm, type ${made.consent}`, value: this.values.consent, mono: true }) : nothing}
         ${plan ? forecast(plan, current, made.rows) : this.planning.signal.aborted || refusal ? nothing : skeleton(3)}
         ${proposal.below?.(this.values)}
         ${made?.plain && !plan?.Empty ? asCommand(made.path, made.plain, proposal.secret) : nothing}

@@ -21,6 +21,7 @@ class PostgresChangesIT {
   private static final List<Integer> ALL = List.of(1, 2, 3);
   private static final String DEPLOY = "waggle stack deploy --resolve-image never";
   private static final String STAY = " --no-rollback-on-failure";
+  private static final String CONSENT = " --use-data shop_pg:password";
   private static final String EDIT = "waggle stack exec -T pg patronictl edit-config --force -q ";
 
   /** The engine keeps the old image under that tag, as after an earlier build. */
@@ -83,7 +84,8 @@ class PostgresChangesIT {
   @Test
   @Order(3)
   void a_password_that_is_only_in_the_file_is_named() {
-    assertThat(run(3, "echo DB_PASSWORD=second >.env; " + DEPLOY + STAY))
+    assertThat(run(1, "echo DB_PASSWORD=second >.env; " + DEPLOY)).contains(CONSENT);
+    assertThat(run(3, DEPLOY + CONSENT + STAY))
         .contains("gets another POSTGRES_PASSWORD", "A new DB_PASSWORD does not change");
   }
 
@@ -92,7 +94,7 @@ class PostgresChangesIT {
   void the_database_takes_the_password_first() {
     sql("alter role postgres password 'second'");
     password = "second";
-    run(0, DEPLOY);
+    run(0, DEPLOY + CONSENT);
   }
 
   @Test

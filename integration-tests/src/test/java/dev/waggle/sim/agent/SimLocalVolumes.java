@@ -267,7 +267,8 @@ public final class SimLocalVolumes {
         Map.of(),
         Optional.of(oldCopies.stream().map(old -> LocalData.named(old).key()).sorted().toList()),
         Map.of(),
-        Map.copyOf(created));
+        Map.copyOf(created),
+        Optional.empty());
   }
 
   /** No node lies here, so none needs a proof. */

@@ -1,9 +1,7 @@
 package dev.waggle.sim.data;
 
 import dev.waggle.model.id.TaskId;
-import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.object.service.UpdatePhase;
 import dev.waggle.protocol.data.DataReport.UsedMount;
 import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.check.PolicyCheck;
@@ -53,7 +51,7 @@ final class SuccessorChecks implements PolicyCheck {
             .get(server.task())
             .flatMap(Task::serviceId)
             .flatMap(world.state().services()::get)
-            .filter(service -> service.spec().replicas() > 0 && !isUnprovenUpdate(service))
+            .filter(service -> service.spec().replicas() > 0)
             .isEmpty());
     List<Server> before =
         watched.stream().filter(it -> it.mount().target().equals(target)).toList();
@@ -78,11 +76,6 @@ final class SuccessorChecks implements PolicyCheck {
     }
     watched.clear();
     return !before.isEmpty() && servers().containsAll(before);
-  }
-
-  /** Until a release has worked, a deploy replaces a successor that has not started yet. */
-  private static boolean isUnprovenUpdate(Service service) {
-    return service.updatePhase() == UpdatePhase.RUNNING && service.lastGood().isEmpty();
   }
 
   private List<Server> servers() {

@@ -227,7 +227,7 @@ record Deployment(
       return !(alwaysAsks || plan.hasChanges()) || terminal.confirm(question);
     }
     String names = String.join(",", plan.stack().useData());
-    return terminal.ask(question + " To use that data, type " + names + ":").equals(names);
+    return terminal.ask(question + " To confirm, type " + names + ":").equals(names);
   }
 
   private List<String> namedData() {

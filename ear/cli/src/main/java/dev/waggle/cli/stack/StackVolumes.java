@@ -21,15 +21,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The volumes that {@code down -v} deletes.
  *
  * @param spared a line for each volume of the stack that stays
- * @param unknown why there may be more
+ * @param unknown why others of its own may be left
  */
 record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown) {
+  private static final Pattern TASK_CONTAINER =
+      Pattern.compile("(.+?)(-run-\\w+)?\\.\\w+\\.[a-z0-9]{25}( \\(stopped\\))?");
+
   private static final String NOT_MOUNTED =
       "no deployed service mounts it. To delete it, run this again afterwards";
 
@@ -78,8 +83,12 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
               .findFirst()
               .or(() -> otherUser(row, names))
               .or(() -> isOwn ? Optional.empty() : Optional.of(NOT_MOUNTED));
+      Optional<String> container =
+          row.containers().names().stream().filter(name -> !isOfTask(name, names)).findFirst();
       if (reason.isPresent()) {
         found.spared.add(describe(row) + " stays: " + reason.get());
+      } else if (container.isPresent()) {
+        found.unknown.add(describe(row) + " stays: the container " + container.get() + " uses it");
       } else if (row.state() == Presence.PRESENT || row.state() == Presence.EMPTY) {
         found.doomed.add(row);
       }
@@ -120,11 +129,16 @@ record StackVolumes(List<Copy> doomed, List<String> spared, List<String> unknown
   }
 
   private static Optional<String> otherUser(Copy row, List<String> own) {
-    return Stream.concat(
-            row.services().names().stream().filter(name -> !own.contains(name)),
-            row.containers().names().stream().map(name -> "the container " + name))
+    return row.services().names().stream()
+        .filter(name -> !own.contains(name))
         .findFirst()
         .map(user -> user + " uses it");
+  }
+
+  /** A task's container outlasts its service while its log is kept. It goes with the volume. */
+  private static boolean isOfTask(String container, List<String> services) {
+    Matcher task = TASK_CONTAINER.matcher(container);
+    return task.matches() && services.contains(task.group(1));
   }
 
   /**

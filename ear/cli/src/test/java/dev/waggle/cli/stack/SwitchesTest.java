@@ -281,6 +281,21 @@ class SwitchesTest {
   }
 
   @Test
+  void a_volume_goes_with_the_container_of_an_ended_task_and_fails_for_a_strangers() {
+    String row =
+        row("shop_data", "shop_db")
+            .replace("'Total':0,'Names':[]", "'Total':1,'Names':['%s (stopped)']");
+    user.answer(Paths.LOCAL_VOLUMES, volumes("", row.formatted("shop_db.1." + "t".repeat(25))));
+    assertThat(user.type("down -v --yes")).isZero();
+    assertThat(user.sent(REMOVAL)).hasSize(1);
+
+    user.answer(Paths.LOCAL_VOLUMES, volumes("", row.formatted("blog_db.1." + "t".repeat(25))));
+    assertThat(user.type("down -v --yes")).isEqualTo(Exit.UNKNOWN);
+    assertThat(user.err).contains("volume shop_data on n1 stays: the container blog_db.1.");
+    assertThat(user.sent(REMOVAL)).isEmpty();
+  }
+
+  @Test
   void a_task_that_fails_at_once_has_not_started() {
     user.answer("progress", both("converged"), both("progressing"), both("failed"));
     assertThat(user.type("start")).isEqualTo(Exit.FAILED);

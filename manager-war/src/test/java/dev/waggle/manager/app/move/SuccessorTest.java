@@ -233,6 +233,21 @@ class SuccessorTest {
     assertThat(wanted()).hasSize(1).isEqualTo(starting);
   }
 
+  @Test
+  void a_successor_is_kept_before_any_release_has_worked() {
+    swarm.run(pinned(db()));
+    world.hang(_ -> true);
+    world.deploy(pinned(db().image("db:2")));
+    world.change(draft -> draft.put(world.stored("db").withLastGood(Optional.empty())));
+    List<TaskId> starting = wanted();
+    swarm.missingImages.add("db:typo");
+    swarm.pullAhead();
+    world.deploy(pinned(db().image("db:typo")));
+    swarm.pause();
+    swarm.pause();
+    assertThat(wanted()).hasSize(1).isEqualTo(starting);
+  }
+
   private List<TaskId> wanted() {
     return world.tasks("db").stream().filter(DesiredState::isWanted).map(Task::id).toList();
   }

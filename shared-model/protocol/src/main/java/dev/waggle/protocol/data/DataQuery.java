@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param files the files to digest, by the absolute path that they are in
  * @param adopted if present, all the volumes that the node must keep from a prune from now on
  * @param sizes whether to report the last sizes of the data, and measure again in the background
+ * @param written by service, the directories in which to look for files that its tasks have written
+ *     into their containers; none stands for the working directory
  */
 public record DataQuery(
     List<String> volumes,
@@ -22,24 +24,51 @@ public record DataQuery(
     List<String> projects,
     Map<String, List<String>> files,
     Optional<List<String>> adopted,
-    boolean sizes) {
+    boolean sizes,
+    Optional<Map<String, List<String>>> written) {
   public DataQuery(
       List<String> volumes, List<String> paths, List<String> images, List<String> projects) {
-    this(volumes, paths, images, projects, Map.of(), Optional.empty(), false);
+    this(volumes, paths, images, projects, Map.of(), Optional.empty(), false, Optional.empty());
   }
 
   public static DataQuery ofFiles(Map<String, List<String>> files) {
     return new DataQuery(
-        List.of(), List.of(), List.of(), List.of(), files, Optional.empty(), false);
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        files,
+        Optional.empty(),
+        false,
+        Optional.empty());
   }
 
   public static DataQuery ofAdopted(List<String> volumes) {
     return new DataQuery(
-        List.of(), List.of(), List.of(), List.of(), Map.of(), Optional.of(volumes), false);
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Map.of(),
+        Optional.of(volumes),
+        false,
+        Optional.empty());
   }
 
   public DataQuery withSizes(boolean wanted) {
-    return new DataQuery(volumes, paths, images, projects, files, adopted, wanted);
+    return new DataQuery(volumes, paths, images, projects, files, adopted, wanted, written);
+  }
+
+  public DataQuery withWritten(Map<String, List<String>> directories) {
+    return new DataQuery(
+        volumes,
+        paths,
+        images,
+        projects,
+        files,
+        adopted,
+        sizes,
+        Optional.of(directories).filter(all -> !all.isEmpty()));
   }
 
   public DataQuery {

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param oldCopies the keys of the data that the node has marked as left by a move
  * @param sizes by volume name or path; none from a node that cannot read all files
  * @param created when each volume or path was created, if the node can tell
+ * @param written by service, some of the files that its tasks have written outside their mounts
  */
 @RecordBuilder
 public record DataReport(
@@ -38,7 +39,8 @@ public record DataReport(
     Map<String, Map<String, String>> digests,
     Optional<List<String>> oldCopies,
     Map<String, DataSize> sizes,
-    Map<String, Instant> created)
+    Map<String, Instant> created,
+    Optional<Map<String, List<String>>> written)
     implements DataReportBuilder.With {
   public DataReport(
       String storage,
@@ -58,7 +60,8 @@ public record DataReport(
         Map.of(),
         Optional.of(List.of()),
         Map.of(),
-        Map.of());
+        Map.of(),
+        Optional.empty());
   }
 
   /**

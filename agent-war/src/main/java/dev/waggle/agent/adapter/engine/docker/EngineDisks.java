@@ -231,16 +231,31 @@ final class EngineDisks implements VolumeEngine {
             paths.digests(query.files()),
             Optional.of(oldCopies().map(OldCopies::keys).orElse(List.of())),
             measures ? usage.of(directories) : Map.of(),
-            Map.of());
+            Map.of(),
+            Optional.empty());
     Optional<Path> root =
         paths.areOfThisProcess()
             ? cachedInfo.get().flatMap(EngineAnswers::dataRoot)
             : Optional.empty();
     Map<String, Instant> created = root.map(at -> CreationTimes.of(at, report)).orElse(Map.of());
     return report
+        .withWritten(query.written().map(this::written))
         .withCreated(created)
         .withFormerNodes(
             root.flatMap(at -> notes.map(own -> own.formerNodes(at, created))).orElse(List.of()));
+  }
+
+  private Map<String, List<String>> written(Map<String, List<String>> directories) {
+    Map<String, List<String>> written = new TreeMap<>();
+    for (JsonNode summary : queries.runningContainers()) {
+      String service = summary.path("Labels").path(SERVICE).asText("");
+      List<String> asked = directories.get(service);
+      if (asked != null && written.getOrDefault(service, List.of()).isEmpty()) {
+        inspectRunning(summary)
+            .ifPresent(found -> written.put(service, new WrittenFiles(queries).of(found, asked)));
+      }
+    }
+    return written;
   }
 
   /** Empty with containerd's image store, which lists every image's own id as a digest. */

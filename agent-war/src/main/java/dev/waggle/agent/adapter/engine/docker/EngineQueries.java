@@ -14,8 +14,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +100,27 @@ final class EngineQueries {
   /** A container's counters, without the second reading that a rate would need. */
   Optional<JsonNode> stats(String id) {
     return get("/containers/" + id + "/stats", "stream=false&one-shot=true");
+  }
+
+  /** The paths that differ from the container's image. */
+  List<JsonNode> changes(String id) {
+    return get("/containers/" + id + "/changes", "").stream()
+        .flatMap(JsonNode::valueStream)
+        .toList();
+  }
+
+  /** The size and mode of a container's file; empty if it is gone. */
+  Optional<JsonNode> stat(String id, String path) {
+    String target =
+        "/containers/" + id + "/archive?path=" + URLEncoder.encode(path, StandardCharsets.UTF_8);
+    try (Response response = http.execute(Request.builder().method("HEAD").path(target).build())) {
+      String stat = response.getHeader("X-Docker-Container-Path-Stat");
+      return stat == null
+          ? Optional.empty()
+          : Optional.of(JSON.readTree(Base64.getDecoder().decode(stat)));
+    } catch (IOException | RuntimeException e) {
+      throw EngineFailure.unclear("the engine cannot describe a container's file", e);
+    }
   }
 
   Optional<JsonNode> exec(String id) {

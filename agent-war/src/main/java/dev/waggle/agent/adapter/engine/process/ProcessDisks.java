@@ -35,6 +35,7 @@ public final class ProcessDisks {
                 query.paths().stream()
                     .collect(Collectors.toMap(path -> path, path -> path, (one, _) -> one)))
             : Map.of(),
-        Map.of());
+        Map.of(),
+        Optional.empty());
   }
 }

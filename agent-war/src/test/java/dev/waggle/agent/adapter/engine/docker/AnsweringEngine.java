@@ -1,9 +1,11 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import com.github.dockerjava.transport.DockerHttpClient;
+import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +23,14 @@ final class AnsweringEngine implements DockerHttpClient {
   AnsweringEngine answers(String request, int status, String json) {
     answers.put(request, new Answer(status, json));
     return this;
+  }
+
+  /** Sets what the engine says of each file of the container. */
+  void describes(String container, String json) {
+    String stat = Base64.getEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
+    answers.put(
+        "HEAD /containers/" + container + "/archive",
+        new Answer(200, "", Map.of("X-Docker-Container-Path-Stat", List.of(stat))));
   }
 
   /** Sets the highest API version that the engine reports. */

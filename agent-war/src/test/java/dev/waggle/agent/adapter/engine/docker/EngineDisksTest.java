@@ -10,7 +10,10 @@ import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.DataReport.DataUser;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +54,49 @@ class EngineDisksTest {
   void a_path_is_unknown_if_the_engine_refuses_to_tell() {
     engine.answers("POST /containers/create", 403, "{\"message\":\"denied by a plugin\"}");
     assertThat(disks.report(QUERY).paths().getFirst().content()).isEqualTo(Content.UNKNOWN);
+  }
+
+  @Test
+  void written_files_are_neither_caches_nor_mounts_nor_directories() {
+    String changes =
+        Stream.of(
+                "/app",
+                "/app/db.sqlite3",
+                "/app/lib",
+                "/app/lib/__pycache__",
+                "/app/lib/__pycache__/a.pyc",
+                "/app/debug.log",
+                "/app/settings.ini",
+                "/etc/other",
+                "/srv/own")
+            .map("{\"Path\":\"%s\",\"Kind\":1}"::formatted)
+            .collect(Collectors.joining(",", "[", ",{\"Path\":\"/app/deleted\",\"Kind\":2}]"));
+    engine
+        .answers(
+            "GET /containers/json",
+            200,
+            """
+            [{"Id":"c1","State":"running","Labels":{"com.docker.swarm.service.name":"web"}}]
+            """)
+        .answers(
+            "GET /containers/c1/json",
+            200,
+            """
+            {"Id":"c1","State":{"Status":"running"},"Config":{"WorkingDir":"/app"},
+             "Mounts":[{"Destination":"/app/settings.ini"}]}
+            """)
+        .answers("GET /containers/c1/changes", 200, changes)
+        .describes("c1", "{\"size\":8192,\"mode\":420}");
+    assertThat(written()).containsExactly("/app/db.sqlite3");
+    assertThat(written("/srv")).containsExactly("/srv/own");
+
+    engine.describes("c1", "{\"size\":4096,\"mode\":2147484141}");
+    assertThat(written()).isEmpty();
+  }
+
+  private List<String> written(String... directories) {
+    DataQuery query = QUERY.withWritten(Map.of("web", List.of(directories)));
+    return disks.report(query).written().orElseThrow().getOrDefault("web", List.of());
   }
 
   @Test

@@ -54,7 +54,15 @@ class VolumeKeepersTest {
   private List<String> changesFor(Optional<List<String>> adopted) {
     engine.asked.clear();
     disks.report(
-        new DataQuery(List.of(), List.of(), List.of(), List.of(), Map.of(), adopted, false));
+        new DataQuery(
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            adopted,
+            false,
+            Optional.empty()));
     return engine.asked.stream().filter(request -> !request.startsWith("GET")).toList();
   }
 }

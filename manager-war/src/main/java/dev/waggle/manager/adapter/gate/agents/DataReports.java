@@ -80,7 +80,13 @@ final class DataReports {
         Map.copyOf(raw.digests()),
         raw.oldCopies().map(List::copyOf),
         Map.copyOf(raw.sizes()),
-        Map.copyOf(raw.created()));
+        Map.copyOf(raw.created()),
+        raw.written().map(TreeMap::new).map(DataReports::sanitized));
+  }
+
+  private static Map<String, List<String>> sanitized(TreeMap<String, List<String>> files) {
+    files.replaceAll((_, paths) -> mapAll(paths, DataReports::text));
+    return files;
   }
 
   /** Its texts are only compared, never shown. */

@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.rest.stack;
 
 import dev.waggle.compose.LoadedStack;
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.data.deploy.Specs;
 import dev.waggle.manager.core.commands.stack.FailedRelease;
 import dev.waggle.manager.core.commands.stack.RollbackTarget;
@@ -12,6 +13,7 @@ import dev.waggle.manager.core.commands.stackkey.KeyValues;
 import dev.waggle.manager.core.commands.stackvalues.ValueRollback;
 import dev.waggle.manager.core.commands.stackvalues.ValueUpdate;
 import dev.waggle.manager.core.commands.stackvalues.ValueUses;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.deciders.stack.Overlap;
 import dev.waggle.manager.core.deciders.stack.RevisionValues;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -45,9 +47,11 @@ public final class StackRollback {
   private final RollbackRequest request;
   private final Optional<StackKey> key;
   private UnaryOperator<DesiredStack> withValues = UnaryOperator.identity();
+  private DataScan dataScan = DataScan.NONE;
   private Guard guard;
 
-  public StackRollback(Stack stack, RollbackRequest request, Optional<StackKey> key) {
+  public StackRollback(
+      Stack stack, RollbackRequest request, Optional<StackKey> key, NodeDisks disks) {
     this.stack = stack;
     this.request = request;
     this.key = key;
@@ -55,6 +59,9 @@ public final class StackRollback {
     try {
       prepare(
           RollbackTarget.choose(Stack.existing(stack.state(), stack.name()).orThrow(), request));
+      if (request.from().isEmpty() || request.revision().isPresent()) {
+        dataScan = dataScan.withDataAtStake(stack, Map.of(), disks);
+      }
     } catch (RejectedException refused) {
       // The command may find that it has been carried out before.
       withValues =
@@ -74,7 +81,7 @@ public final class StackRollback {
                 "stack %s has changed since the plan: nothing was done. Plan again"
                     .formatted(stack.name()));
           }
-          return withValues.apply(wanted);
+          return withValues.apply(wanted).withDataScan(dataScan);
         },
         new LogCodec());
   }

@@ -72,6 +72,7 @@ public class StacksResource {
 
   private final Proposals proposals;
   private final StackWrites writes;
+  private final NodeDisks disks;
   private final HostEngine engine;
   private final SiteSource sites;
 
@@ -90,6 +91,7 @@ public class StacksResource {
       ImageFiles images,
       SiteSource sites) {
     this.proposals = proposals;
+    this.disks = disks;
     this.writes = new StackWrites(proposals, forecaster, engine, disks, images, sites);
     this.engine = engine;
     this.sites = sites;
@@ -142,7 +144,7 @@ public class StacksResource {
   /** An automatic rollback loads no files, and must not wait for those who do. */
   private StackRollback prepare(String name, RollbackRequest request) {
     Supplier<StackRollback> prepare =
-        () -> new StackRollback(new Stack(proposals.read(), name), request, proposals.key());
+        () -> new StackRollback(new Stack(proposals.read(), name), request, proposals.key(), disks);
     return request.from().isPresent() ? prepare.get() : loads.run(prepare, StacksResource::busy);
   }
 

@@ -4,33 +4,43 @@ import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.NodePins;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.image.StoredImageName;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * A deploy's query for the volumes and host paths on the nodes, with their answers.
  *
  * @param project the project name that Compose would derive from the directory; may be empty
+ * @param atStake a second scan, for what the running services have and may lose
  */
-public record DataScan(DataQuery query, Inventory inventory, String project) {
+public record DataScan(
+    DataQuery query, Inventory inventory, String project, Optional<DataScan> atStake) {
   /** Limits a slot's anonymous volumes. Workers report them, and each costs the leader time. */
   private static final int MAX_KEPT = 50;
 
   public static final DataScan NONE =
-      new DataScan(DataSearch.queryFor(List.of()), Inventory.NONE, "");
+      new DataScan(DataSearch.queryFor(List.of()), Inventory.NONE, "", Optional.empty());
 
   /**
    * Queries the nodes, unless all services exist and none mounts local data.
@@ -66,7 +76,88 @@ public record DataScan(DataQuery query, Inventory inventory, String project) {
             Stream.concat(mounted.paths().stream(), extraPaths.stream()).distinct().toList(),
             newServices.stream().map(DataScan::image).distinct().toList(),
             List.of(stack.name()));
-    return new DataScan(query, disks.ask(stack.state().nodes().values(), query), project);
+    return new DataScan(
+        query, disks.ask(stack.state().nodes().values(), query), project, Optional.empty());
+  }
+
+  /**
+   * Also asks what the running services have. That is a query of its own, because an engine may be
+   * slow to compare a container with its image.
+   *
+   * @param unmounted by service, the targets where the image's code stands in for a bind
+   */
+  public DataScan withDataAtStake(
+      Stack stack, Map<String, List<String>> unmounted, NodeDisks disks) {
+    Map<String, List<String>> written = new TreeMap<>();
+    List<LocalData> unasked = new ArrayList<>();
+    // The files are still there when the bind has left the Compose file.
+    boolean hadBind = stack.memory().replaced().containsValue(StackMemory.Replacement.IMAGE);
+    for (Service service : stack.services()) {
+      ServiceSpec spec = service.spec();
+      DataClaims.mounted(spec).stream()
+          .filter(data -> data.writable() && !covers(data))
+          .forEach(unasked::add);
+      if (!spec.isJob()
+          && !service.policies().volumeRules().perNode()
+          && (unmounted.containsKey(service.name())
+              || (hadBind
+                  && unmounted.isEmpty()
+                  && StoredImageName.isReserved(spec.imageOrEmpty())))) {
+        written.put(service.name(), unmounted.getOrDefault(service.name(), List.of()));
+      }
+    }
+    if (written.isEmpty() && unasked.isEmpty()) {
+      return this;
+    }
+    DataQuery second = DataSearch.queryFor(unasked).withWritten(written);
+    Inventory answers = disks.ask(stack.state().nodes().values(), second);
+    return new DataScan(
+        query,
+        inventory,
+        project,
+        Optional.of(new DataScan(second, answers, "", Optional.empty())));
+  }
+
+  /** Some of the files that the service's tasks have written into their containers. */
+  public List<String> writtenBy(String service) {
+    return atStake.stream()
+        .flatMap(scan -> scan.inventory.reports().values().stream())
+        .flatMap(
+            report -> report.written().orElse(Map.of()).getOrDefault(service, List.of()).stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Without an answer, a pin tells. Nobody can be asked about a file server's share. */
+  public boolean mayHaveFiles(ClusterState state, LocalData data) {
+    Optional<Node> holder = VolumePins.of(state).holder(data);
+    boolean isWritten = holder.filter(node -> NodePins.isWritten(node, data.key())).isPresent();
+    return answers(state, data)
+        .map(all ->
+            all.copies() > 0
+                || holder
+                    .map(node -> isWritten && all.silent().containsKey(node.id()))
+                    .orElse(!all.silent().isEmpty()))
+        .orElseGet(() -> holder.isPresent() ? isWritten : hasWriter(state, data));
+  }
+
+  private static boolean hasWriter(ClusterState state, LocalData data) {
+    return state.services().stream()
+        .flatMap(service -> DataUse.writes(service.spec()).stream())
+        .anyMatch(write -> write.data().equals(data.source()));
+  }
+
+  /** Whether it exists, and no node has files in it. */
+  public boolean isEmpty(ClusterState state, LocalData data) {
+    return answers(state, data).filter(all -> !all.empty().isEmpty()).isPresent()
+        && !mayHaveFiles(state, data);
+  }
+
+  private Optional<DataCopies> answers(ClusterState state, LocalData data) {
+    return covers(data)
+        ? Optional.of(of(state, data))
+        : atStake.flatMap(scan -> scan.answers(state, data));
   }
 
   /** Returns the image's tag rather than its digest: the node may have an earlier build. */

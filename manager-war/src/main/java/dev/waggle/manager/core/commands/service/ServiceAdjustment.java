@@ -83,7 +83,7 @@ public record ServiceAdjustment(
             .or(() ->
                 administrator
                     ? Optional.empty()
-                    : refuseSharedData(draft.state(), service, replicas.orElse(0L)));
+                    : refuseOperator(draft.state(), service, replicas.orElse(0L)));
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -131,8 +131,17 @@ public record ServiceAdjustment(
         .map(Rejection::badParameter);
   }
 
-  /** Refuses an operator further replicas of a single writer: its pin gives all the same files. */
-  static Optional<Rejection> refuseSharedData(ClusterState state, Service service, long count) {
+  /**
+   * Refuses an operator what endangers data: a start after a reset, and further replicas of a
+   * single writer, whose pin gives all the same files.
+   */
+  static Optional<Rejection> refuseOperator(ClusterState state, Service service, long count) {
+    if (Stopped.isByReset(service.spec())) {
+      return Optional.of(
+          Rejection.forbidden(
+              service.name()
+                  + " was stopped, because its data was reset: ask an administrator to restore the data, and to start it"));
+    }
     long current = Stopped.replicas(service.spec());
     long last =
         current > 0 ? current : service.previousSpec().map(ServiceSpec::replicas).orElse(0L);

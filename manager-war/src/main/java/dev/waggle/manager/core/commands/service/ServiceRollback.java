@@ -57,7 +57,7 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
       return Verdict.refused(needsAdministrator(service));
     }
     Optional<Rejection> refusal =
-        ServiceAdjustment.refuseSharedData(
+        ServiceAdjustment.refuseOperator(
             draft.state(), service, service.previousSpec().orElseThrow().replicas());
     if (!administrator && refusal.isPresent()) {
       return Verdict.refused(refusal.get());

@@ -239,7 +239,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
                 check,
                 written.changes(),
                 written.unchanged(),
-                Stream.concat(written.notes().stream(), consent.warning().stream()).toList(),
+                Stream.concat(written.notes().stream(), consent.warnings().stream()).toList(),
                 written.data(),
                 StackSpecs.registriesOf(next.services()),
                 consent.names(),

@@ -74,7 +74,7 @@ record StackWriter(
     writer.notes.addAll(sites.check(after));
     writer.notes.addAll(sites.unreadableRules(after));
     writer.notes.addAll(new RestartNotes(before, after).notes());
-    writer.notes.addAll(new PasswordNotes(before, after).notes());
+
     wanted.source().stream()
         .flatMap(file -> new AbsentNames(after, file).warnings())
         .forEach(writer.notes::add);

@@ -53,7 +53,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   }
 
   /** Returns a warning for each item of pinned data that only the earlier spec mounts. */
-  public Stream<String> droppedMountWarnings(ServiceSpec before) {
+  private Stream<String> droppedMountWarnings(ServiceSpec before) {
     Set<String> keys =
         DataClaims.mounted(service.spec(), 1).stream()
             .map(LocalData::key)

@@ -103,8 +103,12 @@ public record DataUse(Stack stack) {
     return users;
   }
 
-  private static List<DataHistory.Write> writes(ServiceSpec spec) {
-    String repository = ImageReference.repository(spec.imageOrEmpty()).orElse(spec.imageOrEmpty());
+  public static String repository(ServiceSpec spec) {
+    return ImageReference.repository(spec.imageOrEmpty()).orElse(spec.imageOrEmpty());
+  }
+
+  public static List<DataHistory.Write> writes(ServiceSpec spec) {
+    String repository = repository(spec);
     List<DataHistory.Write> writes = new ArrayList<>();
     for (Mount mount : spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty()) {
       if (mount.isWritable()) {

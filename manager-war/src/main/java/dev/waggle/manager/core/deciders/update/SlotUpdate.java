@@ -123,7 +123,8 @@ record SlotUpdate(
    */
   Optional<Task> taskWithData() {
     return wanted().stream()
-        .filter(task -> task.state() == TaskState.RUNNING || service.lastGood().isPresent())
+        .filter(
+            task -> task.state() == TaskState.RUNNING || service.lastGood().isPresent() || hasRun())
         .filter(task -> !task.state().isTerminal() && new TaskData(state, task).followsData())
         .flatMap(task ->
             Stream.concat(Stream.of(task), attempts.stream())
@@ -131,6 +132,14 @@ record SlotUpdate(
                 .filter(node -> !NodeConditions.losesTasks(state, node.id()))
                 .map(node -> task.withNodeId(node.id())))
         .findFirst();
+  }
+
+  /** A task may serve before its release counts as good. One that ended by itself did not. */
+  private boolean hasRun() {
+    return attempts.stream()
+        .filter(task -> !RestartRule.hasEndedByItself(task))
+        .anyMatch(task ->
+            task.state() == TaskState.RUNNING || task.bookkeeping().startedAtMillis().isPresent());
   }
 
   /** Returns the node of the task that only a successor with an image may replace. */

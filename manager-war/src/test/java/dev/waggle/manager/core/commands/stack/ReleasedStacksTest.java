@@ -129,6 +129,7 @@ class ReleasedStacksTest {
       DeployRequest first =
           request(shop, name, project)
               .withDialect(Optional.of(project.dialect()))
+              .withUseData(Optional.of(List.of("old", "old-2")))
               .withRules(name.endsWith("-rules-2") ? Optional.empty() : Optional.of(1));
       shop.submit(shop.command(project.name(), first));
     }

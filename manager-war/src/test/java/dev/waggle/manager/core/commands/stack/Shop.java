@@ -249,7 +249,8 @@ public final class Shop {
             new StackRollback(
                     stack(),
                     EngineJson.api().fromJson(json, RollbackRequest.class),
-                    Optional.empty())
+                    Optional.empty(),
+                    disks)
                 .command())
         .plan()
         .orElseThrow();

@@ -41,6 +41,7 @@ public final class Disks implements NodeDisks {
   public final Map<String, Boolean> imagesFromRegistry = new HashMap<>();
   public final Map<String, List<FormerNode>> formerNodes = new HashMap<>();
   public final Map<String, Map<String, Instant>> created = new HashMap<>();
+  public final Map<String, List<String>> written = new HashMap<>();
   public boolean oneEngine;
 
   /** The nodes that cannot read the files whose digests are asked for. */
@@ -107,7 +108,13 @@ public final class Disks implements NodeDisks {
         unreadable.contains(node) ? Map.of() : digests(node, query),
         Optional.of(List.copyOf(marksOf(node))),
         Map.of(),
-        created.getOrDefault(node, Map.of()));
+        created.getOrDefault(node, Map.of()),
+        query
+            .written()
+            .map(asked ->
+                written.entrySet().stream()
+                    .filter(one -> asked.containsKey(one.getKey()))
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))));
   }
 
   /** Puts a file into a directory. Its text serves as its digest. */

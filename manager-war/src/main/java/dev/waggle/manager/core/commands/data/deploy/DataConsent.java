@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Only a person puts old or empty data into use: a deploy or rollback must name that data. */
+/** Only a person puts old or empty data into use, or takes data from a service: by its name. */
 public final class DataConsent {
   private final Stack before;
   private final DesiredStack wanted;
@@ -27,6 +27,7 @@ public final class DataConsent {
   private final List<String> dropped;
   private final List<LocalData> old;
   private final List<Service> stoppedByReset;
+  private final List<DataLoss.Loss> losses;
 
   /**
    * @param failed the revision that an automatic rollback undoes, whatever its stored state
@@ -61,9 +62,23 @@ public final class DataConsent {
             .map(LocalData::named)
             .filter(data -> !startsOver(data))
             .toList();
+    DataLoss loss = new DataLoss(before, after, wanted, history);
+    List<String> leftLast = history.unused().stream().limit(returning.size()).toList();
+    boolean missesNothing =
+        !returning.isEmpty()
+            && returning.stream().map(LocalData::source).allMatch(leftLast::contains)
+            && loss.leavesOnlyEmptyData(nowDropped);
     // An empty plan puts nothing into use. So it needs no consent, and gives none to the next one.
-    old = changes.isEmpty() ? List.of() : returning;
-    dropped = old.equals(returning) ? nowDropped : wereDropped;
+    old = changes.isEmpty() || missesNothing ? List.of() : returning;
+    dropped = changes.isEmpty() && !returning.isEmpty() ? wereDropped : nowDropped;
+
+    losses =
+        changes.isEmpty() || failed.isPresent()
+            ? List.of()
+            : Stream.concat(
+                    loss.all(nowDropped, old.stream().map(LocalData::source).toList()).stream(),
+                    new DatabasePasswords(before, after, wanted.dataScan()).losses().stream())
+                .toList();
     stoppedByReset =
         changes.stream()
             .filter(StackPlan.Change::startsAfterReset)
@@ -92,14 +107,30 @@ public final class DataConsent {
 
   /** Returns the values that {@code --use-data} must have. */
   public List<String> names() {
-    return Stream.concat(old.stream().map(NodePins::argument), resetNames()).distinct().toList();
+    return Stream.of(
+            old.stream().map(NodePins::argument),
+            resetNames(),
+            losses.stream().map(DataLoss.Loss::name))
+        .flatMap(names -> names)
+        .distinct()
+        .toList();
   }
 
   private Stream<String> resetNames() {
     return stoppedByReset.stream().flatMap(service -> Stopped.resetData(service.spec()).stream());
   }
 
-  public Optional<Note> warning() {
+  /** They are advice, because the consent decides. */
+  public List<Note> warnings() {
+    return Stream.concat(oldWarning().stream(), losses.stream().map(loss -> note(loss).asAdvice()))
+        .toList();
+  }
+
+  private Note note(DataLoss.Loss loss) {
+    return DataNotes.of(wanted, loss.service(), Note.Level.WARNING, loss.text());
+  }
+
+  private Optional<Note> oldWarning() {
     return old.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -115,6 +146,13 @@ public final class DataConsent {
     }
     String option = "add --use-data " + String.join(",", names());
     if (old.stream().map(NodePins::argument).allMatch(given::contains)) {
+      for (DataLoss.Loss loss : losses) {
+        if (!given.contains(loss.name())) {
+          return Optional.of(
+              "%s. Nothing was changed. %s. If the change is meant, %s"
+                  .formatted(note(loss).format(), Printable.line(loss.remedy()), option));
+        }
+      }
       return Optional.of(
           "a reset has stopped %s, so nothing was changed. Once the data is restored, run \"waggle stack start --stack %s %s\", or %s"
               .formatted(

@@ -9,7 +9,6 @@ import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -32,10 +31,6 @@ record DataNotes(Stack after, DesiredStack wanted, List<Note> all) {
                   composeVolume.data().kindAndName(),
                   Locator.names(after.state(), composeVolume.filled().keySet()),
                   dataScan.project()));
-    } else if (Specs.mountAt(user.spec(), data.target())
-        .filter(mount -> mount.volumeOptions().flatMap(VolumeOptions::labels).isEmpty())
-        .isPresent()) {
-      note(user, "no node has the external " + data.kindAndName() + ", so it starts empty");
     }
   }
 
@@ -52,21 +47,15 @@ record DataNotes(Stack after, DesiredStack wanted, List<Note> all) {
     }
   }
 
-  /** Only a note under the rules 1, where {@code --strict} has always passed. */
-  void warn(Service service, String text) {
-    add(wanted.memory().keepsData() ? Note.Level.WARNING : Note.Level.INFO, service, text);
-  }
-
   void note(Service service, String text) {
-    add(Note.Level.INFO, service, text);
+    all.add(of(wanted, service.name(), Note.Level.INFO, text));
   }
 
-  private void add(Note.Level level, Service service, String text) {
-    all.add(
-        wanted
-            .places()
-            .getOrDefault(
-                service.name(), new Note(Note.Level.INFO, "", 0, "service " + service.name(), ""))
-            .withMessage(level, Printable.line(text)));
+  /** A note at the service's place in the file. */
+  static Note of(DesiredStack wanted, String service, Note.Level level, String text) {
+    return wanted
+        .places()
+        .getOrDefault(service, new Note(Note.Level.INFO, "", 0, "service " + service, ""))
+        .withMessage(level, Printable.line(text));
   }
 }

@@ -72,9 +72,7 @@ public final class PlanDataSection {
             .add(service);
       }
       advice.specWarnings().forEach(text -> notes.note(service, text));
-      before.service(service.name()).stream()
-          .flatMap(old -> advice.droppedMountWarnings(old.spec()))
-          .forEach(text -> notes.warn(service, text));
+
       addAnonymous(service, advice);
     }
     data.values().stream()

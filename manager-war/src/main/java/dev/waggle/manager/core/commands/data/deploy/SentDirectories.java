@@ -43,6 +43,7 @@ final class SentDirectories {
   private final List<Note> notes;
   private final Map<String, ConfigSpec> configs = new TreeMap<>();
   private final Map<String, Replacement> replaced = new TreeMap<>();
+  private final Map<String, List<String>> unmounted = new TreeMap<>();
 
   SentDirectories(
       Stack stack,
@@ -94,6 +95,9 @@ final class SentDirectories {
         .replacement()
         .ifPresent(replacement -> {
           replaced.put(path, replacement);
+          if (replacement == Replacement.IMAGE) {
+            unmounted.computeIfAbsent(bind.service(), _ -> new ArrayList<>()).add(bind.target());
+          }
           Optional<ConfigSpec> config =
               replacement == Replacement.CONFIG
                   ? Optional.of(configs.computeIfAbsent(use.config(), name -> config(bind, name)))
@@ -114,6 +118,11 @@ final class SentDirectories {
 
   Collection<ConfigSpec> configs() {
     return configs.values();
+  }
+
+  /** By service, the targets where the image's code stands in for a bind. */
+  Map<String, List<String>> unmounted() {
+    return unmounted;
   }
 
   Map<String, Replacement> replaced() {

@@ -103,7 +103,7 @@ public record StackData(
         .payloads(payloads)
         .notes(notes)
         .memory(memory)
-        .dataScan(dataScan)
+        .dataScan(dataScan.withDataAtStake(stack, sent.unmounted(), disks))
         .build();
   }
 }

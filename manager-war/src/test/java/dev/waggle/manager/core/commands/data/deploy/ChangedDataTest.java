@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.model.meta.FrozenText;
@@ -12,6 +13,7 @@ import dev.waggle.model.stack.StackPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -59,17 +61,12 @@ class ChangedDataTest extends MovedProject {
     disks.fill(kept, "n1");
     Disks.report(world, "shop_db", _ -> kept);
     assertThat(warnings(deploy(BARE))).isEmpty();
+    assertThatThrownBy(() -> deploy(DB)).hasMessageEndingWith("--use-data " + kept);
+    useData = List.of(kept);
     StackPlan plan = deploy(DB);
     assertThat(warnings(plan)).contains("no longer mounts", kept + " at /db", "n1");
     assertThat(data(plan)).contains(kept + ": on n1; no longer mounted");
     assertThat(warnings(deploy(DB))).isEmpty();
-  }
-
-  @Test
-  void a_renamed_volume_warns() {
-    disks.fill("shop_data", "n2");
-    deploy(DB);
-    assertThat(warnings(deploy(DB.replace("data:", "media:")))).contains("shop_data at /db", "n2");
   }
 
   @Test

@@ -150,8 +150,8 @@ class OldDataTest extends MovedProject {
   void another_source_counts(String first, String second, String name) {
     disks.fill("/srv/db17", "n1");
     disks.fill("/srv/db18", "n1");
-    release(
-        SINGLE.replace("'data:", "'" + first + ":"), SINGLE.replace("'data:", "'" + second + ":"));
+    release(SINGLE.replace("'data:", "'" + first + ":"));
+    release(consenting(SINGLE.replace("'data:", "'" + second + ":"), name));
     assertRefused(SINGLE.replace("'data:", "'" + first + ":"), name);
   }
 

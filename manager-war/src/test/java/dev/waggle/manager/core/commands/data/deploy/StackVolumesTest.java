@@ -163,6 +163,7 @@ class StackVolumesTest extends MovedProject {
   @Test
   void notes_name_volumes_that_the_user_may_have_meant() {
     directory = "/srv/My-Shop";
+    useData = List.of("old");
     disks.fill("my-shop_data", "n2");
     assertThat(deploy(DB, "app: {image: a, volumes: ['old:/o']}").notes().toString())
         .contains("volume my-shop_data is on n2", "no node has the external volume old");

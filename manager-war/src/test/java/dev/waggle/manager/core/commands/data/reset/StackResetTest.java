@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.commands.data.deploy.MovedProject;
 import dev.waggle.manager.core.commands.service.ServiceAdjustment;
+import dev.waggle.manager.core.commands.service.ServiceRollback;
 import dev.waggle.manager.core.commands.stack.StackSwitch;
 import dev.waggle.manager.core.deciders.data.AdoptedVolumes;
 import dev.waggle.manager.core.deciders.data.DataSearch;
@@ -126,6 +127,21 @@ class StackResetTest extends MovedProject {
     assertThat(plan.notes()).anyMatch(note -> note.text().contains("restore the data first"));
     assertThat(problems()).isEmpty();
     assertThat(deploy(DB, WEB, BACKUP).changes()).isEmpty();
+  }
+
+  @Test
+  void an_operator_starts_nothing_that_a_reset_has_stopped() {
+    deployAndLose(DB, WEB, BACKUP);
+    reset("shop_data");
+    for (var command :
+        List.of(
+            new ServiceAdjustment(Optional.of(1L), Optional.empty(), false, Optional.empty(), false)
+                .command("shop_web"),
+            new ServiceAdjustment(Optional.empty(), Optional.empty(), true, Optional.empty(), false)
+                .command("shop_backup"),
+            new ServiceRollback(Optional.empty(), false).command("shop_web"))) {
+      assertThatThrownBy(() -> world.submit(command)).hasMessageContaining("administrator");
+    }
   }
 
   @Test

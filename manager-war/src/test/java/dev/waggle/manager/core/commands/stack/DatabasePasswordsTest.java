@@ -6,11 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PasswordNotesTest {
+class DatabasePasswordsTest {
   private static final String FILE =
       """
       services:
@@ -28,20 +29,24 @@ class PasswordNotesTest {
     checkout.files.put("compose.yaml", file);
     checkout.variables.put("DB_PASSWORD", password);
     List<String> lines = checkout.deploy("shop", 2);
-    assertThat(lines).noneMatch(line -> line.startsWith("refused") || line.contains(password));
-    return lines.stream().filter(line -> line.contains("locked out")).toList();
+    assertThat(lines).noneMatch(line -> line.contains(password));
+    checkout.shop.disks.fill("shop_data", checkout.world.nodesOf("shop_db").getFirst());
+    return lines.stream().filter(line -> line.startsWith("refused")).toList();
   }
 
   @Test
-  void the_single_database_names_a_changed_password() throws IOException {
+  void the_single_database_takes_another_password_only_with_consent() throws IOException {
     String file = Files.readString(Path.of("../examples/postgres/single.yaml"));
     assertThat(deploy(file, "word-1")).isEmpty();
     assertThat(deploy(file.replace("-alpine", "-trixie"), "word-1")).isEmpty();
     assertThat(deploy(file, "word-2"))
         .singleElement()
         .asString()
-        .startsWith("warning service shop_db gets another POSTGRES_PASSWORD,")
-        .contains("\\password");
+        .contains("gets another POSTGRES_PASSWORD,", "\\password")
+        .endsWith("--use-data shop_db:password");
+    checkout.shop.deploy(
+        checkout.request("shop", 2).withUseData(Optional.of(List.of("shop_db:password"))));
+    assertThat(deploy(file, "word-2")).isEmpty();
   }
 
   @ParameterizedTest
@@ -65,7 +70,10 @@ class PasswordNotesTest {
   @Test
   void a_new_volume_takes_the_new_password() {
     deploy(FILE.formatted(SECRET, DATA), "word-1");
-    assertThat(deploy(FILE.formatted(SECRET, "other:/var/lib/postgresql"), "word-2")).isEmpty();
+    assertThat(deploy(FILE.formatted(SECRET, "other:/var/lib/postgresql"), "word-2"))
+        .singleElement()
+        .asString()
+        .endsWith("--use-data shop_data");
   }
 
   @Test

@@ -1,21 +1,22 @@
-package dev.waggle.manager.core.commands.stack;
+package dev.waggle.manager.core.commands.data.deploy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.waggle.manager.core.commands.data.DataScan;
+import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.FileTarget;
-import dev.waggle.model.stack.Note;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The official images of databases read their passwords only when they create the data. */
-record PasswordNotes(Stack before, Stack after) {
+record DatabasePasswords(Stack before, Stack after, DataScan dataScan) {
   private record Database(String directory, String command, List<String> variables) {}
 
   private static final List<Database> DATABASES =
@@ -30,38 +31,45 @@ record PasswordNotes(Stack before, Stack after) {
                   "MARIADB_PASSWORD",
                   "MARIADB_ROOT_PASSWORD")));
 
-  List<Note> notes() {
-    List<Note> notes = new ArrayList<>();
+  /** A new password parts the clients from the data, unless the database has it already. */
+  List<DataLoss.Loss> losses() {
+    List<DataLoss.Loss> losses = new ArrayList<>();
     for (Service service : after.services()) {
       ContainerSpec next = container(service);
       ContainerSpec old = container(before.service(service.name()).orElse(service));
       for (Database database : DATABASES) {
-        if (!Collections.disjoint(data(old, database), data(next, database))) {
+        List<LocalData> kept = data(service.name(), old, database);
+        if (data(service.name(), next, database).stream()
+            .anyMatch(data -> kept.contains(data) && dataScan.mayHaveFiles(before.state(), data))) {
           database.variables().stream()
               .filter(name -> differ(password(before, old, name), password(after, next, name)))
-              .forEach(name -> notes.add(note(service, name, database)));
+              .forEach(name -> losses.add(loss(service, name, database)));
         }
       }
     }
-    return notes;
+    return losses;
   }
 
-  /** It is advice, because the database may have the new password already. */
-  private static Note note(Service service, String variable, Database database) {
-    return Note.warning(
-            "service %s gets another %s, but its database keeps the password that it has. If the two differ, clients are locked out. Then deploy the old one again, or change it in the database too, with %s. See guides/stacks.md in the manual"
-                .formatted(service.name(), variable, database.command()))
-        .asAdvice();
+  private static DataLoss.Loss loss(Service service, String variable, Database database) {
+    return new DataLoss.Loss(
+        service.name(),
+        service.name() + ":password",
+        "it gets another %s, but its database keeps the password that it has. If the two differ, clients are locked out"
+            .formatted(variable),
+        "Keep the old one, or first change it in the database, with %s: see guides/stacks.md in the manual"
+            .formatted(database.command()));
   }
 
   private static ContainerSpec container(Service service) {
     return service.spec().taskTemplateOrEmpty().containerOrEmpty();
   }
 
-  private static List<String> data(ContainerSpec container, Database database) {
+  private List<LocalData> data(String service, ContainerSpec container, Database database) {
     return container.mountsOrEmpty().stream()
         .filter(mount -> mount.target().orElse("").startsWith(database.directory()))
-        .flatMap(mount -> mount.source().stream())
+        .flatMap(mount ->
+            DataUse.location(after.service(service).orElseThrow().spec(), mount, 1).stream())
+        .map(LocalData::named)
         .toList();
   }
 
