@@ -21,7 +21,7 @@ def request(setting: str) -> dict[str, object]:
     lines += [f"  app{n}: {{image: app{n}, {setting.format(n)}}}" for n in range(SERVICES)]
     lines += ["volumes:", *(f"  data{n}:" for n in range(SERVICES))]
     files = {"compose.yaml": base64.b64encode("\n".join(lines).encode()).decode()}
-    return {"Compose": list(files), "Files": files, "ResolveImage": "never", "Rules": 2}
+    return {"Compose": list(files), "Files": files, "ResolveImage": "never"}
 
 
 def fill(swarm: WaggleSwarm, host: int) -> None:

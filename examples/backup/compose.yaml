@@ -27,7 +27,7 @@ services:
         dev.waggle.cron: "40 */6 * * *"
         # Runs the command `verify` on Sundays, between two backups.
         dev.waggle.cron.verify: "55 3 * * 0"
-        # Else a stack under the rules 1 would save an empty volume on another node.
+        # Else a stack of docker stack deploy would save an empty volume on another node.
         # For data on a file server, set per-node in your service.
         dev.waggle.volumes: pinned
         dev.waggle.volumes.binds: all

@@ -60,7 +60,6 @@ class HelpTest {
     "site ls --, --data-dir --format",
     "volume '', ls move rm reset reuse",
     "volume ls --, --data-dir --format --size",
-    "stack plan --rules '', 1 2",
     "top --sort m, memory",
     "help stack d, deploy down",
     "restore some, somefile something",

@@ -161,7 +161,9 @@ class ReleasedDataIT {
     assertStacksAreKept(version, data);
   }
 
-  /** Settings and stacks came with 0.3, the rules 2 with 0.4, stops with 0.5, --keep with 0.6. */
+  /**
+   * Settings and stacks came with 0.3, pins by default with 0.4, stops with 0.5, --keep with 0.6.
+   */
   private void assertStacksAreKept(String version, Path data) throws IOException {
     List<String> services = stored(version, "services").findValuesAsText("Name");
     UnixHttp api = new UnixHttp(data.resolve("waggle.sock"));

@@ -10,7 +10,6 @@ import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.compose.tree.YamlText;
 import dev.waggle.model.stack.Dialect;
-import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.StackSpecs;
 import java.util.List;
@@ -46,27 +45,21 @@ public final class ComposeLoader {
    */
   public static LoadedStack load(
       Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
-    return new ComposeLoader(dialect, request, sources)
-        .run(name, Set.of(), StackMemory.rulesOfNewStack(dialect));
+    return new ComposeLoader(dialect, request, sources).run(name, Set.of());
   }
 
   /**
    * @param priorBinds relative bind sources of earlier deploys; writable ones stay bind mounts
    */
   public static LoadedStack load(
-      String name,
-      Dialect dialect,
-      StackSource request,
-      Sources sources,
-      Set<String> priorBinds,
-      int rules) {
-    return new ComposeLoader(dialect, request, sources).run(Optional.of(name), priorBinds, rules);
+      String name, Dialect dialect, StackSource request, Sources sources, Set<String> priorBinds) {
+    return new ComposeLoader(dialect, request, sources).run(Optional.of(name), priorBinds);
   }
 
   public static Rendered config(
       Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
     ComposeLoader composeLoader = new ComposeLoader(dialect, request, sources);
-    LoadedStack loaded = composeLoader.run(name, Set.of(), StackMemory.rulesOfNewStack(dialect));
+    LoadedStack loaded = composeLoader.run(name, Set.of());
     return new Rendered(
         loaded,
         loaded.isRefused()
@@ -102,11 +95,11 @@ public final class ComposeLoader {
   public static List<String> profilesFor(
       String service, String name, Dialect dialect, StackSource request, Sources sources) {
     ComposeLoader composeLoader = new ComposeLoader(dialect, request, sources);
-    composeLoader.run(Optional.of(name), Set.of(), StackMemory.rulesOfNewStack(dialect));
+    composeLoader.run(Optional.of(name), Set.of());
     return composeLoader.loader.profilesFor(service);
   }
 
-  private LoadedStack run(Optional<String> name, Set<String> priorBinds, int rules) {
+  private LoadedStack run(Optional<String> name, Set<String> priorBinds) {
     var result =
         new Converted(
             new StackSpecs(List.of(), List.of(), List.of(), List.of()),
@@ -120,10 +113,7 @@ public final class ComposeLoader {
             Set.of());
     try {
       project = loader.load(name);
-      result =
-          project
-              .map(merged -> Converter.convert(merged, priorBinds, images, rules))
-              .orElse(result);
+      result = project.map(merged -> Converter.convert(merged, priorBinds, images)).orElse(result);
       recording.refuseSentLinks();
     } catch (LoadException e) {
       e.addTo(notes);

@@ -19,9 +19,9 @@ final class OnlyOption {
   @Option(names = "--only", paramLabel = "SERVICES")
   List<String> lists = new ArrayList<>();
 
-  LoadedStack load(Project project, String stack, Dialect dialect, int rules) {
+  LoadedStack load(Project project, String stack, Dialect dialect) {
     List<String> wanted = lists.stream().flatMap(list -> Stream.of(list.split(",", -1))).toList();
-    LoadedStack all = project.load(stack, dialect, rules);
+    LoadedStack all = project.load(stack, dialect);
     if (wanted.isEmpty() || all.isRefused()) {
       return all;
     }
@@ -41,7 +41,7 @@ final class OnlyOption {
             .map(other ->
                 "'%s': {profiles: !override ['%s']}".formatted(other, StackSource.LEFT_OUT))
             .collect(Collectors.joining(",\n", "services: {\n", "}\n")));
-    LoadedStack some = project.load(stack, dialect, rules);
+    LoadedStack some = project.load(stack, dialect);
     if (!wanted.containsAll(services(some))) {
       throw new Failure("an active profile would add services to --only: turn it off");
     }

@@ -14,7 +14,6 @@ import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackDefaults;
-import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.values.Assignment;
 import java.util.ArrayList;
@@ -55,7 +54,8 @@ final class PlanOptions extends ComposeOptions {
   @Option(names = "--resolve-image", paramLabel = "always|changed|never")
   Optional<String> resolveImage = Optional.empty();
 
-  @Option(names = "--rules", paramLabel = "1|2")
+  /** Command lines of 0.6 have it, and only its leaders read it. */
+  @Option(names = "--rules", paramLabel = "1|2", hidden = true)
   Optional<String> rules = Optional.empty();
 
   @Mixin final BuildOptions builds = new BuildOptions();
@@ -97,13 +97,16 @@ final class PlanOptions extends ComposeOptions {
     project.refuseUnaskedOverride();
     project.alsoBuild(service ->
         builds.isBuilt(service, stack, api, serviceToRun.isEmpty() ? terminal::printErr : _ -> {}));
-    int stackRules = rules.map(Integer::valueOf).orElse(defaults.rules());
-    LoadedStack loaded = only.load(project, stack, chosen, stackRules);
+    if (rules.isPresent() && defaults.kept().isPresent()) {
+      terminal.printErr(
+          "--rules has no effect: leave it out. Every stack keeps its data on its node, unless you label it dev.waggle.volumes=per-node");
+    }
+    LoadedStack loaded = only.load(project, stack, chosen);
     String namesake = stack + "_" + stack;
     if (name.isPresent()
         && (loaded.places().containsKey(namesake) || loaded.inactive().contains(namesake))) {
       refuseService(stack, project, api);
-      loaded = only.load(project, stack, chosen, stackRules);
+      loaded = only.load(project, stack, chosen);
     }
     if (loaded.isRefused()) {
       report(loaded, terminal);
@@ -124,7 +127,7 @@ final class PlanOptions extends ComposeOptions {
     DeployRequest request =
         DeployRequest.of(project.usedSources())
             .withDialect(Optional.of(chosen))
-            .withDirectories(directories(project, loaded, stackRules))
+            .withDirectories(directories(project, loaded))
             .withRules(rules.map(Integer::valueOf))
             .withKeep(project.kept().map(KeptValues::inputs).orElse(List.of()))
             .withCheckout(project.checkout())
@@ -142,7 +145,7 @@ final class PlanOptions extends ComposeOptions {
             ? Optional.empty()
             : Optional.of(NewestRevision.of(stack, api));
     while (builds.chooseRefused(loaded, request, api, terminal)) {
-      loaded = project.load(stack, chosen, stackRules);
+      loaded = project.load(stack, chosen);
     }
     boolean willBuild = !builds.noBuild && !loaded.builds().isEmpty();
     if (willBuild && notes(loaded).stream().anyMatch(Note::isError)) {
@@ -192,10 +195,8 @@ final class PlanOptions extends ComposeOptions {
   }
 
   private static Optional<Map<String, ClientDirectory>> directories(
-      Project project, LoadedStack loaded, int rules) {
-    boolean looks =
-        rules >= StackMemory.DATA_STAYS
-            && loaded.binds().stream().anyMatch(bind -> bind.use().isPresent());
+      Project project, LoadedStack loaded) {
+    boolean looks = loaded.binds().stream().anyMatch(bind -> bind.use().isPresent());
     Map<String, ClientDirectory> found =
         new TreeMap<>(looks ? new DigestReader(project, loaded).readAll() : Map.of());
     found.putAll(DirectoryReader.privateFiles(project, loaded.mountedFiles().values()));

@@ -266,11 +266,11 @@ final class Project implements Sources {
     return excuse(ComposeLoader.load(name, dialect, request, this));
   }
 
-  LoadedStack load(String name, Dialect dialect, int rules) {
+  LoadedStack load(String name, Dialect dialect) {
     environment.findValueFiles(dialect);
     files.clear();
     variables.clear();
-    return excuse(ComposeLoader.load(name, dialect, request, this, Set.of(), rules));
+    return excuse(ComposeLoader.load(name, dialect, request, this, Set.of()));
   }
 
   private LoadedStack excuse(LoadedStack loaded) {

@@ -32,7 +32,7 @@ final class RolloutAdvice {
     if (part.awaited().isPresent()) {
       String other = StackName.shortName(stack, part.awaited().get());
       return Optional.of(
-          "%1$s waits until %2$s is ready. To start without it, give %1$s this entry (it needs --rules 2, the default of a new stack): depends_on: {%2$s: {condition: service_started, required: false}}"
+          "%1$s waits until %2$s is ready. To start without it, give %1$s this entry: depends_on: {%2$s: {condition: service_started, required: false}}"
               .formatted(key, other));
     }
     if (part.has(Reason.WAITING)) {

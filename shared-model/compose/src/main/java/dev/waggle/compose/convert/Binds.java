@@ -32,8 +32,7 @@ final class Binds {
         stack.root.get("services").entries().values().stream()
             .flatMap(service -> service.get("volumes").items().stream())
             .filter(mount -> mount.text("type").equals("bind") && !mount.get("read_only").is(true))
-            .filter(mount ->
-                priorBinds.contains(pathOf(mount)) || (stack.hasNewRules() && isData(mount)))
+            .filter(mount -> priorBinds.contains(pathOf(mount)) || isData(mount))
             .map(Binds::pathOf)
             .collect(Collectors.toSet());
   }

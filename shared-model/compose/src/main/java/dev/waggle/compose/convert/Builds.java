@@ -59,7 +59,6 @@ final class Builds {
   Set<String> secrets() {
     Set<String> secrets = new HashSet<>();
     Stream.concat(services.values().stream().map(Value::node), stack.project.inactive().stream())
-        .filter(service -> stack.hasNewRules() || storedByService.containsKey(service.name()))
         .flatMap(service -> service.get("build").stream())
         .flatMap(Builds::secretsOf)
         .forEach(secrets::add);

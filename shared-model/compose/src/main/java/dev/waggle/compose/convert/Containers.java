@@ -27,7 +27,7 @@ record Containers(Conversion stack) {
     Set<String> dropped = new TreeSet<>(capabilities(service.get("cap_drop")));
     added.forEach(dropped::remove);
     List<String> entrypoint = words(service.get("entrypoint"));
-    if (entrypoint.isEmpty() && service.get("entrypoint").isPresent() && stack.followsCompose()) {
+    if (entrypoint.isEmpty() && service.get("entrypoint").isPresent() && !stack.isDocker()) {
       // One empty word tells the engine to drop the image's entrypoint.
       entrypoint = List.of("");
     } else if (entrypoint.isEmpty()) {
@@ -133,9 +133,7 @@ record Containers(Conversion stack) {
     }
     Body body = check.body().put("Test", words);
     // With update_config the file was written for a swarm, and a bad release must fail in its time.
-    if (stack.followsCompose()
-        && words.size() > 1
-        && !service.get("deploy.update_config").isPresent()) {
+    if (!stack.isDocker() && words.size() > 1 && !service.get("deploy.update_config").isPresent()) {
       body.merge(defaultStartPeriod(check));
     }
     return check.isPresent() ? body : null;

@@ -7,7 +7,6 @@ import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.stack.Dialect;
-import dev.waggle.model.stack.StackMemory;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -28,35 +27,26 @@ final class Conversion {
   final Project project;
   final ValueReader reader;
   final Value root;
-  private final int rules;
+
   private long spentBytes;
   private int objects;
   private long steps;
 
-  Conversion(Project project, int rules) {
-    this.rules = rules;
+  Conversion(Project project) {
+
     this.project = project;
     countSize(project.root());
-    reader = new ValueReader(project.notes(), project.dialect(), hasNewRules());
+    reader = new ValueReader(project.notes(), project.dialect());
     root = reader.read(project.root(), Section.FILE);
   }
 
   /** Reads services that are not deployed, whose faults are nobody's concern now. */
   ValueReader quietReader() {
-    return new ValueReader(new Notes(), project.dialect(), hasNewRules());
+    return new ValueReader(new Notes(), project.dialect());
   }
 
   boolean isDocker() {
     return project.dialect() == Dialect.DOCKER;
-  }
-
-  /** Whether specs may differ from those of 0.3. */
-  boolean hasNewRules() {
-    return rules >= StackMemory.DATA_STAYS;
-  }
-
-  boolean followsCompose() {
-    return hasNewRules() && !isDocker();
   }
 
   String scoped(String key) {

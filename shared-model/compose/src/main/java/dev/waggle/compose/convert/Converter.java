@@ -43,8 +43,8 @@ public final class Converter {
   private final Sites sites;
   private final Map<String, Note> places = new TreeMap<>();
 
-  private Converter(Project project, Set<String> priorBinds, BuiltImages images, int rules) {
-    stack = new Conversion(project, rules);
+  private Converter(Project project, Set<String> priorBinds, BuiltImages images) {
+    stack = new Conversion(project);
     Links links = new Links(stack);
     networks = new Networks(stack, links);
     ports = new Ports(stack);
@@ -56,9 +56,8 @@ public final class Converter {
   }
 
   /** Converts without changing the tree. Errors become notes; only an exceeded limit throws. */
-  public static Converted convert(
-      Project project, Set<String> priorBinds, BuiltImages images, int rules) {
-    return new Converter(project, priorBinds, images, rules).convertAll();
+  public static Converted convert(Project project, Set<String> priorBinds, BuiltImages images) {
+    return new Converter(project, priorBinds, images).convertAll();
   }
 
   private Converted convertAll() {

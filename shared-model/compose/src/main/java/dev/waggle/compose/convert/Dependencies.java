@@ -78,9 +78,7 @@ final class Dependencies {
       if (target != null && isStopped(target)) {
         stack.warnNoEffect(
             use, "while that service has 0 replicas: remove it, or give that service one");
-      } else if (stack.hasNewRules()
-          && use.get("condition").is("service_started")
-          && use.get("required").is(false)) {
+      } else if (use.get("condition").is("service_started") && use.get("required").is(false)) {
         stack.info(use, "is not waited for, because it is neither required nor has to be healthy");
       } else if (target != null) {
         names.add(entry.getKey());
@@ -95,9 +93,7 @@ final class Dependencies {
       if (use.get("required").is(false) && names.contains(entry.getKey())) {
         stack.warnNoEffect(
             use.get("required"),
-            "while the stack has that service: it is waited for. To start without it, "
-                + (stack.hasNewRules() ? "" : "deploy with --rules 2 and ")
-                + "set condition: service_started");
+            "while the stack has that service: it is waited for. To start without it, set condition: service_started");
       }
     }
     return names;

@@ -70,7 +70,7 @@ final class Networks {
         names(key, service)
             .filter(name -> called.contains(name) || (isAlone && !links.isShared(name)))
             .toList();
-    if (stack.followsCompose() && !own.isEmpty() && !service.get("network_mode").isPresent()) {
+    if (!stack.isDocker() && !own.isEmpty() && !service.get("network_mode").isPresent()) {
       labels.putIfAbsent(Label.OWN_NAMES.key(), String.join(",", own));
     }
   }

@@ -100,11 +100,7 @@ final class Payloads {
     if (mount.get("read_only").is(true)) {
       stack.info(mount, "becomes a config, so that it reaches every node");
     } else {
-      stack.warning(
-          mount,
-          "becomes a config, which is read-only: add ro, or "
-              + (stack.hasNewRules() ? "rw" : "use an absolute path")
-              + " if tasks write it");
+      stack.warning(mount, "becomes a config, which is read-only: add ro, or rw if tasks write it");
     }
     return Optional.of(
         Body.of("ConfigName", name).put("File", file(mount.text("target"), modes.get(path))));

@@ -76,17 +76,7 @@ final class Ports {
   }
 
   private boolean isPublic(Value port) {
-    if (ANY_ADDRESS.contains(port.text("host_ip"))) {
-      return true;
-    }
-    // Docker ignores the host address in the short syntax, and rejects it in the long one.
-    boolean ignoresAddress = stack.isDocker() && port.node().isScalar();
-    if (ignoresAddress) {
-      stack.warning(
-          port,
-          "is open on all addresses, as with docker stack deploy: remove it if it is private");
-    }
-    return ignoresAddress;
+    return ANY_ADDRESS.contains(port.text("host_ip"));
   }
 
   private void addLoopback(String key, Value service, Value written) {
@@ -95,8 +85,7 @@ final class Ports {
       warnClosed(
           written,
           "a swarm binds all addresses or IPv4 loopback: write 127.0.0.1, or remove the address to open it to everybody");
-    } else if (!stack.hasNewRules()) {
-      warnClosed(written, "the stack has the rules 1: deploy with --rules 2");
+
     } else if (service.get("deploy.endpoint_mode").is("dnsrr")) {
       warnClosed(written, "a loopback port needs a virtual IP: remove deploy.endpoint_mode");
     } else {
@@ -122,7 +111,12 @@ final class Ports {
   }
 
   private void warnClosed(Value port, String why) {
-    stack.warning(port, "is not published, because " + why + ". Other services still reach it");
+    if (stack.isDocker() && port.node().isScalar()) {
+      // Docker ignores this address, so clients may depend on the port.
+      stack.error(port, "cannot be published on that address, because " + why);
+    } else {
+      stack.warning(port, "is not published, because " + why + ". Other services still reach it");
+    }
   }
 
   private Stream<Port> expandRange(Value port) {

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Checks a tree against the table of keys, and notes each key that will have no effect. */
-record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
+record ValueReader(Notes notes, Dialect dialect) {
   static final String DROPPED =
       "has no effect, as with docker stack deploy: use --dialect compose to honour it";
 
@@ -137,9 +137,7 @@ record ValueReader(Notes notes, Dialect dialect, boolean hasNewRules) {
   /** Most engines run without SELinux, where the label means nothing under Compose either. */
   void noteSelinux(Node at, String subject) {
     notes.add(
-        hasNewRules ? Note.Level.INFO : Note.Level.WARNING,
-        at,
-        subject + " no effect in a swarm: " + Section.BIND.advice("selinux"));
+        Note.Level.INFO, at, subject + " no effect in a swarm: " + Section.BIND.advice("selinux"));
   }
 
   private void reportUnknownKey(Node entry, Section type) {

@@ -8,7 +8,6 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
-import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.validation.SpecDefaults;
@@ -34,7 +33,7 @@ public final class ComposeExport {
   /** The fields that the manager fills in at each deploy. */
   private static final Pattern SET_BY_MANAGER =
       Pattern.compile(
-          ".*\\.TaskTemplate\\.(ForceUpdate|Placement\\.Platforms|ContainerSpec\\.(Image|.*\\.(Secret|Config)ID))");
+          ".*\\.own-names|.*\\.TaskTemplate\\.(ForceUpdate|Placement\\.Platforms|ContainerSpec\\.(Image|Healthcheck\\.Start\\w+|.*\\.(Secret|Config)ID))");
 
   /** The fields that a service gets from any stack that deploys it. */
   private static final Pattern FROM_STACK =
@@ -54,7 +53,7 @@ public final class ComposeExport {
     String name = dialect == Dialect.COMPOSE ? YamlText.of(Map.of("name", stack)) : "";
     Object tree = ComposeWriter.tree(stack, dialect, running);
     String yaml = name + YamlText.of(tree);
-    LoadedStack reloaded = load(stack, dialect, yaml, running);
+    LoadedStack reloaded = load(stack, dialect, yaml);
     return header(dialect, reloaded, lostFields(running, reloaded)) + shown(name, tree, mask);
   }
 
@@ -76,7 +75,7 @@ public final class ComposeExport {
         .values()
         .forEach(ComposeExport::removeEmpty);
     String yaml = YamlText.of(tree);
-    LoadedStack reloaded = load(scope, dialect, yaml, running);
+    LoadedStack reloaded = load(scope, dialect, yaml);
     Stream<String> lostFields =
         reloaded.specs().services().stream()
             .flatMap(loaded -> ApiTree.differences("", canonical(scoped), canonical(loaded)))
@@ -108,16 +107,12 @@ public final class ComposeExport {
     return ApiTree.sortLists(ApiTree.prune(ApiTree.of(filled)));
   }
 
-  private static LoadedStack load(String stack, Dialect dialect, String yaml, StackSpecs running) {
+  private static LoadedStack load(String stack, Dialect dialect, String yaml) {
     Map<String, Payload> files = Map.of(FILE, Payload.of(yaml.getBytes(StandardCharsets.UTF_8)));
     StackSource source =
         new StackSource(List.of(FILE), List.of(), List.of(), Optional.empty(), files, Map.of());
-    // What the rules 2 add is written out, so only these ports need them.
-    int rules =
-        running.services().stream().anyMatch(ServiceSpec::hasLoopbackPort)
-            ? StackMemory.DATA_STAYS
-            : StackMemory.AS_WRITTEN;
-    return ComposeLoader.load(stack, dialect, source, Sources.of(source), Set.of(), rules);
+
+    return ComposeLoader.load(stack, dialect, source, Sources.of(source), Set.of());
   }
 
   private static String header(Dialect dialect, LoadedStack reloaded, Stream<String> lostFields) {

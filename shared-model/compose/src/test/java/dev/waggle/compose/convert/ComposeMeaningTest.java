@@ -20,12 +20,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The translations of the rules 2. Under the rules 1 none of them happens. */
+/** The keys that a swarm has no counterpart for. */
 class ComposeMeaningTest {
-  private static LoadedStack load(String yaml, int rules) {
+  private static LoadedStack load(String yaml) {
     StackSource source = Stacks.source(yaml);
     LoadedStack loaded =
-        ComposeLoader.load("demo", Dialect.COMPOSE, source, Sources.of(source), Set.of(), rules);
+        ComposeLoader.load("demo", Dialect.COMPOSE, source, Sources.of(source), Set.of());
     assertThat(loaded.notes()).noneMatch(Note::isError);
     return loaded;
   }
@@ -46,11 +46,10 @@ class ComposeMeaningTest {
           healthcheck: {test: a, interval: 10s, retries: 5} | StartPeriod:60000000000
           healthcheck: {test: a, interval: 2s} | StartInterval:2000000000
           """)
-  void only_the_rules_2_add(String entry, String json) {
-    LoadedStack loaded = load(Stacks.with(entry), 2);
+  void a_deploy_adds(String entry, String json) {
+    LoadedStack loaded = load(Stacks.with(entry));
     assertThat(Stacks.json(loaded)).contains(json);
     assertThat(loaded.notes()).allMatch(note -> note.level() == Note.Level.INFO);
-    assertThat(Stacks.json(load(Stacks.with(entry), 1))).doesNotContain(json);
   }
 
   @ParameterizedTest
@@ -66,29 +65,40 @@ class ComposeMeaningTest {
           healthcheck: {test: a, interval: 1s} + deploy: {update_config: {}} | StartPeriod
           links: [db] + depends_on: {db: {condition: service_started, required: false}} | depends-on
           """)
-  void the_rules_2_leave_out(String entry, String json) {
-    assertThat(Stacks.json(load(Stacks.with(entry), 2))).doesNotContain(json);
+  void a_deploy_leaves_out(String entry, String json) {
+    assertThat(Stacks.json(load(Stacks.with(entry)))).doesNotContain(json);
   }
 
   @Test
   void an_export_keeps_a_port_on_loopback() {
-    StackSpecs specs =
-        load(Stacks.with("ports: ['127.0.0.1:80:80'] + links: ['db:sql']"), 2).specs();
+    StackSpecs specs = load(Stacks.with("ports: ['127.0.0.1:80:80'] + links: ['db:sql']")).specs();
     String yaml = ComposeExport.of("demo", Dialect.COMPOSE, specs, Optional.empty());
     assertThat(yaml).contains("host_ip").doesNotContain("host-ip", "cannot say");
-    assertThat(Stacks.json(load(yaml, 1))).doesNotContain("TargetPort");
+    assertThat(Stacks.json(load(yaml))).contains("host-ip=127.0.0.1");
+  }
+
+  @Test
+  void the_dialect_docker_honours_a_ports_address_or_refuses() {
+    assertThat(Stacks.json(asDocker("127.0.0.1"))).contains("host-ip=127.0.0.1");
+    assertThat(asDocker("10.0.0.1").notes())
+        .anyMatch(note -> note.isError() && note.text().contains("remove the address"));
+  }
+
+  private static LoadedStack asDocker(String address) {
+    StackSource source = Stacks.source(Stacks.with("ports: ['" + address + ":8091:80']"));
+    return ComposeLoader.load("demo", Dialect.DOCKER, source, Sources.of(source), Set.of());
   }
 
   @Test
   void labels_for_traefik_get_a_note_that_strict_passes() {
-    assertThat(load(Stacks.with("labels: [traefik.enable=true]"), 1).notes())
+    assertThat(load(Stacks.with("labels: [traefik.enable=true]")).notes())
         .singleElement()
         .matches(note -> !note.strict().isError() && note.text().contains("deploy.labels"));
   }
 
   @Test
   void a_network_may_have_a_dot_in_its_key() {
-    assertThat(Stacks.json(load(Stacks.with("networks: [a.b] + /networks: {a.b: {}}"), 2)))
+    assertThat(Stacks.json(load(Stacks.with("networks: [a.b] + /networks: {a.b: {}}"))))
         .contains("Target:demo_a_dot_b");
   }
 
@@ -96,10 +106,7 @@ class ComposeMeaningTest {
   void a_label_for_selinux_is_no_warning() {
     String yaml =
         Stacks.with("volumes: [/a:/a:Z, {type: bind, source: /b, target: /b, bind: {selinux: z}}]");
-    assertThat(load(yaml, 2).notes()).extracting(Note::level).containsOnly(Note.Level.INFO);
-    assertThat(load(yaml, 1).notes())
-        .filteredOn(note -> note.level() == Note.Level.WARNING)
-        .hasSize(2);
+    assertThat(load(yaml).notes()).extracting(Note::level).containsOnly(Note.Level.INFO);
   }
 
   @ParameterizedTest
@@ -120,7 +127,7 @@ class ComposeMeaningTest {
           echo >/dev/tcp/web/80 | true
           """)
   void replicas_get_a_name_only_if_their_check_calls_it_as_a_host(String test, boolean calls) {
-    String json = Stacks.json(load(Stacks.with("scale: 2 + healthcheck: +   test: " + test), 2));
+    String json = Stacks.json(load(Stacks.with("scale: 2 + healthcheck: +   test: " + test)));
     assertThat(json.contains("own-names:web")).isEqualTo(calls);
   }
 
@@ -138,7 +145,7 @@ class ComposeMeaningTest {
           %1$s: {image: db, networks: [n2]}
         """
             .formatted(other, link);
-    String json = Stacks.json(load(yaml, 2));
+    String json = Stacks.json(load(yaml));
     assertThat(json.contains("Aliases:[sql,db1]")).isEqualTo(isGiven);
     assertThat(json).contains("demo_n2,Aliases:[sql");
   }
@@ -149,7 +156,7 @@ class ComposeMeaningTest {
     String yaml =
         "services: {a: {image: a, links: [b]}, b: {image: b, deploy: {labels: {dev.waggle.depends-on: %s}}}}"
             .formatted(name);
-    assertThat(Stacks.json(load(yaml, 2))).doesNotContain("depends-on:b");
+    assertThat(Stacks.json(load(yaml))).doesNotContain("depends-on:b");
   }
 
   @Test
@@ -160,7 +167,7 @@ class ComposeMeaningTest {
             + names.stream()
                 .map(name -> "\n  " + name + ": {image: a}")
                 .collect(Collectors.joining());
-    assertThat(load(yaml, 2).notes())
+    assertThat(load(yaml).notes())
         .singleElement()
         .matches(note -> note.text().contains("no start order"));
   }

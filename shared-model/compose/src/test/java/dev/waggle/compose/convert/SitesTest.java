@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SitesTest {
   private static final String LINE = "x-waggle-site: a.test:80";
@@ -48,11 +49,11 @@ class SitesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"COMPOSE,2", "COMPOSE,1", "DOCKER,1"})
-  void one_line_declares_a_site(Dialect dialect, int rules) {
+  @EnumSource(Dialect.class)
+  void one_line_declares_a_site(Dialect dialect) {
     StackSource source = Stacks.source(Stacks.with("x-waggle-site: Shop.Test.:${MODE}"));
     ServiceSpec web =
-        web(ComposeLoader.load("demo", dialect, source, Sources.of(source), Set.of(), rules));
+        web(ComposeLoader.load("demo", dialect, source, Sources.of(source), Set.of()));
     Site site = Site.of(web).getFirst();
     assertThat(site.url()).isEqualTo("https://shop.test");
     assertThat(site.isDeclared()).isTrue();

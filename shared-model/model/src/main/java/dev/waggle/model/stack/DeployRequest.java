@@ -13,10 +13,10 @@ import java.util.Optional;
  * Body of {@code plan} and {@code deploy}. The first six components are a {@link StackSource}.
  *
  * @param keep the files of configs to take from the deployed ones, unless they are sent
- * @param directories the sources of relative binds that are directories. Only for the rules 2
+ * @param directories the sources of relative binds that are directories
  * @param dialect by default that of the stack
  * @param check the checksum of the plan that the caller has seen
- * @param rules the version of the deploy rules, see {@link StackMemory}; by default the stack's
+ * @param rules only a leader of 0.6 reads it
  * @param registryAuth logins by registry host, each as in {@code X-Registry-Auth}
  * @param images the stored images that the client has built, by the service's name in the swarm. If
  *     it is absent, a service with {@code build} keeps the stored image that it runs

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * Records where a stack's data is, for the next deploy. It outlasts the stack, as volumes do.
  *
- * @param rules {@link #AS_WRITTEN} or {@link #DATA_STAYS}
+ * @param rules {@link #DATA_STAYS} once a deploy has protected all services. Leaders of 0.6 read it
  * @param directories for the source of each relative bind, the project's directory that it is in
  * @param volumes the anonymous volumes that were taken over from Compose, by {@code SERVICE:TARGET}
  * @param replaced the relative binds that became something else, by their sources
@@ -26,10 +26,9 @@ public record StackMemory(
     Optional<DataHistory> dataHistory,
     Optional<List<String>> dropped)
     implements StackMemoryBuilder.With {
-  /** Rules version 1: only labels in the Compose file keep a service on its data's node. */
+  /** Docker or an older version has deployed the services as written, without pins. */
   public static final int AS_WRITTEN = 1;
 
-  /** Rules version 2: a deploy adds those labels, and gives more keys Compose's meaning. */
   public static final int DATA_STAYS = 2;
 
   public static final StackMemory NONE =
@@ -48,11 +47,7 @@ public record StackMemory(
     dropped = dropped.map(Copies::of);
   }
 
-  public static int rulesOfNewStack(Dialect dialect) {
-    return dialect == Dialect.COMPOSE ? DATA_STAYS : AS_WRITTEN;
-  }
-
-  public boolean keepsData() {
+  public boolean isProtected() {
     return rules >= DATA_STAYS;
   }
 }

@@ -123,7 +123,7 @@ final class StackOperations {
     api.get(
             STACK + "defaults",
             "stackDefaults",
-            "Says which dialect and rules a deploy takes and what it keeps, also for a new or removed stack.")
+            "Says which dialect a deploy takes and what it keeps, also for a new or removed stack.")
         .answers(StackDefaults.class);
     api.get(
             STACK + "kept",

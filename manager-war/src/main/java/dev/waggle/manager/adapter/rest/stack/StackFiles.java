@@ -124,7 +124,7 @@ public record StackFiles(
       merge.choose();
     }
     Dialect dialect = request.dialect().orElseGet(stack::dialect);
-    int rules = request.rules().orElseGet(() -> stack.rules(dialect));
+
     LoadedStack loaded =
         ComposeLoader.load(
             stack.name(),
@@ -136,8 +136,7 @@ public record StackFiles(
                 merge::variable,
                 builtImages(stack, request),
                 environment),
-            stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of(),
-            rules);
+            stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of());
     MergedValues values = merge.finish(loaded.uses(), loaded.supplies());
     List<Note> notes = new ArrayList<>(values.notes());
     notes.addAll(loaded.notes());
@@ -147,20 +146,17 @@ public record StackFiles(
       SecondStack.refusal(stack, request, loaded.kept(), values).ifPresent(notes::add);
     }
     return new StackFiles(
-        stack,
-        request.withDialect(Optional.of(dialect)).withRules(Optional.of(rules)),
-        loaded.withNotes(notes),
-        values);
+        stack, request.withDialect(Optional.of(dialect)), loaded.withNotes(notes), values);
   }
 
-  /** A key chooses neither where relative paths lead on the nodes, nor whether data is kept. */
+  /** A key chooses neither where relative paths lead on the nodes, nor how the files are read. */
   private static DeployRequest forKey(Stack stack, DeployRequest request) {
     Dialect dialect = stack.dialect();
-    int rules = stack.rules(dialect);
-    if (request.dialect().orElse(dialect) != dialect || request.rules().orElse(rules) != rules) {
+
+    if (request.dialect().orElse(dialect) != dialect) {
       throw new RejectedException(
           Rejection.forbidden(
-              "a key cannot change --dialect or --rules. An administrator must deploy it once"));
+              "a key cannot change --dialect. An administrator must deploy it once"));
     }
     return request.withDirectory(stack.directory());
   }
@@ -247,10 +243,7 @@ public record StackFiles(
 
   private DesiredStack wanted(HostEngine engine, NodeDisks disks, Predicate<String> needsImage) {
     Dialect dialect = request.dialect().orElseThrow();
-    int rules = request.rules().orElseThrow();
-    if (rules != StackMemory.AS_WRITTEN && rules != StackMemory.DATA_STAYS) {
-      throw new RejectedException(Rejection.badParameter("Rules must be 1 or 2"));
-    }
+
     StackSpecs specs = loaded.specs();
     specs.secrets().stream()
         .flatMap(secret -> secret.driverName().stream())
@@ -311,7 +304,7 @@ public record StackFiles(
             loaded.places(),
             notes,
             Optional.empty(),
-            StackMemory.NONE.withRules(rules),
+            StackMemory.NONE,
             DataScan.NONE,
             loaded.inactive(),
             pins.checkedLogins(found),

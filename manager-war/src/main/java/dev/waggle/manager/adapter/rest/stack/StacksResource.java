@@ -33,6 +33,7 @@ import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.model.values.ValueContents;
@@ -236,7 +237,7 @@ public class StacksResource {
   public StackDefaults defaults(@PathParam("stack") String name) {
     Stack stack = named(name);
     return new StackDefaults(
-        stack.dialect(), stack.rules(stack.dialect()), Optional.of(KeptInputs.names(stack)));
+        stack.dialect(), StackMemory.DATA_STAYS, Optional.of(KeptInputs.names(stack)));
   }
 
   @GET

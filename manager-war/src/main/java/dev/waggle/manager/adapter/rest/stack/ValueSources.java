@@ -57,8 +57,7 @@ record ValueSources(
         dialect,
         choice(revision),
         of(stack, revision, sheet),
-        dialect == Dialect.COMPOSE ? memory.directories().keySet() : Set.of(),
-        memory.rules());
+        dialect == Dialect.COMPOSE ? memory.directories().keySet() : Set.of());
   }
 
   /** The deployed files with all their services; empty if the stack has none. */

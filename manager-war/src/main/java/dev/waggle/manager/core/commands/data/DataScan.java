@@ -9,18 +9,22 @@ import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.NodePins;
+import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,7 +62,10 @@ public record DataScan(
             specs.stream().flatMap(spec -> DataClaims.mounted(spec).stream()).toList());
     List<ServiceSpec> newServices =
         specs.stream().filter(spec -> stack.service(spec.nameOrEmpty()).isEmpty()).toList();
-    if (newServices.isEmpty() && extraPaths.isEmpty() && mounted.equals(NONE.query)) {
+    if (newServices.isEmpty()
+        && extraPaths.isEmpty()
+        && mounted.equals(NONE.query)
+        && stack.services().stream().allMatch(old -> unprotectedTask(stack, old).isEmpty())) {
       return NONE;
     }
     String project =
@@ -158,6 +165,18 @@ public record DataScan(
     return covers(data)
         ? Optional.of(of(state, data))
         : atStake.flatMap(scan -> scan.answers(state, data));
+  }
+
+  /** A single replica's last task, if it has anonymous volumes that would end with it. */
+  public static Optional<Task> unprotectedTask(Stack stack, Service service) {
+    return stack
+        .state()
+        .streamTasksOf(service.id())
+        .filter(_ -> service.spec().isReplicated() && Stopped.replicas(service.spec()) <= 1)
+        .filter(_ -> service.policies().volumeRules().keepsAnonymous().isEmpty())
+        .filter(task -> new TaskData(stack.state(), task).hasRun())
+        .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
+        .filter(task -> task.anonymousVolumes().stream().anyMatch(AnonymousVolumes::isEngineName));
   }
 
   /** Returns the image's tag rather than its digest: the node may have an earlier build. */

@@ -156,7 +156,6 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
 
   private boolean matches(StackRevision newest, DesiredStack wanted, StackWriter.Written written) {
     return newest.summary().dialect() == wanted.dialect()
-        && before.memory().rules() == wanted.memory().rules()
         && newest.leftOver().equals(written.leftOver())
         && Drift.of(before, newest).isEmpty();
   }

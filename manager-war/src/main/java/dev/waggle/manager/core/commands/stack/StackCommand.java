@@ -4,6 +4,7 @@ import static dev.waggle.manager.core.state.decision.RejectedException.badParame
 import static dev.waggle.manager.core.state.decision.RejectedException.conflict;
 
 import dev.waggle.manager.core.commands.data.deploy.DataConsent;
+import dev.waggle.manager.core.commands.data.deploy.FirstProtection;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.commands.stackvalues.ValueUpdate;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -156,20 +157,20 @@ public final class StackCommand implements Command<StackCommand.Done> {
     if (!draft.state().hasStack(name)) {
       draft.state().revisionsOf(name).forEach(draft::remove); // stack removed in this round
     }
-    Stack before = Stack.named(draft.state(), name).orThrow();
+    Stack stored = Stack.named(draft.state(), name).orThrow();
     // Hash with a secret key: plan hashes appear in CI logs, where anyone could otherwise test
     // guesses of the stack's passwords against them.
     String key = draft.state().cluster().orElseThrow().bookkeeping().managerToken();
     String checkPrefix = codec.hash(List.of(key, requestHash));
-    if (before
+    if (stored
         .newest()
         .map(StackRevision::check)
         .filter(
             check -> check.startsWith(checkPrefix) && options.check().equals(Optional.of(check)))
         .isPresent()) {
-      return new Done(before.newestNumber(), true, Optional.empty());
+      return new Done(stored.newestNumber(), true, Optional.empty());
     }
-    for (Service service : before.services()) {
+    for (Service service : stored.services()) {
       if (draft.hasChanged(service)) {
         throw conflict("service " + service.name() + " has just been changed: try again");
       }
@@ -181,6 +182,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
           "the stack would have no service: give --profile, or remove it with \"docker stack rm\"");
     }
     next.values().ifPresent(values -> values.requireCurrent(draft.state()));
+    Stack before = new FirstProtection(stored, next).apply(draft, context);
     StackWriter.Written written = StackWriter.write(draft, context, before, next);
     Optional<Long> target = next.target().map(StackRevision::number);
     String check =

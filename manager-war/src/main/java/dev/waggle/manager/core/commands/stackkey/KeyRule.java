@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.stackkey;
 
+import dev.waggle.manager.core.commands.data.deploy.FirstProtection;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
@@ -28,8 +29,10 @@ public record KeyRule<R>(Guard guard, Command<R> command) implements Command<R> 
     StackKey key = guard.key().orElseThrow();
     // A run is marked with its maker, and a dry run has none.
     String actor = draft.actor().orElse(key.actor());
-    Stack before = new Stack(draft.state(), key.stack());
+    Stack stored = new Stack(draft.state(), key.stack());
     R result = draft.onBehalfOf(actor, () -> command.decide(draft, context)).orThrow();
+    // A name for a volume that the service had already reaches nothing new.
+    Stack before = FirstProtection.withVolumesOf(stored, new Stack(draft.state(), key.stack()));
     Evidence evidence = guard.evidence();
     Ownership own = new Ownership(key, before, draft.state(), evidence.scan());
     KeyRefusals refusals =

@@ -10,10 +10,12 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.protocol.data.DataQuery;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The anonymous volumes that services have taken over from Compose. An engine prunes them once they
- * have no container, so their nodes are told again and again which ones a service still mounts.
+ * The anonymous volumes that services have taken over from Compose or Docker. An engine prunes them
+ * once they have no container, so their nodes are told again and again which ones a service still
+ * mounts.
  */
 public final class AdoptedVolumes {
   private AdoptedVolumes() {}
@@ -29,8 +31,13 @@ public final class AdoptedVolumes {
     }
     VolumePins pins = VolumePins.of(state);
     List<String> adopted =
-        state.services().stream()
-            .flatMap(service -> DataClaims.mounted(service.spec()).stream())
+        Stream.concat(
+                state.services().stream()
+                    .flatMap(service -> DataClaims.mounted(service.spec()).stream()),
+                // The engine deletes such a volume with the container that it was made for.
+                state.tasks().stream()
+                    .flatMap(task -> task.anonymousVolumes().stream())
+                    .map(LocalData::volume))
             .filter(
                 data -> AnonymousVolumes.isEngineName(data.key()) && pins.holder(data).isPresent())
             .map(LocalData::key)

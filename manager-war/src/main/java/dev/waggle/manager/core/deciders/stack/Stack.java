@@ -189,11 +189,6 @@ public record Stack(ClusterState state, String name) {
     return !state.hasStack(name) && removed().isEmpty();
   }
 
-  /** Returns the default for {@code --rules}, which decides whether services are pinned to data. */
-  public int rules(Dialect dialect) {
-    return isNew() ? StackMemory.rulesOfNewStack(dialect) : memory().rules();
-  }
-
   /** Returns a service's name without the stack prefix, as in the Compose file. */
   public String shortName(String service) {
     return StackName.shortName(name, service);
@@ -286,8 +281,7 @@ public record Stack(ClusterState state, String name) {
     return newest.hasConverged()
         && newest.content().equals(earlier.content())
         && newest.leftOver().equals(earlier.leftOver())
-        && newest.summary().dialect() == earlier.summary().dialect()
-        && memoryOf(newest).rules() == memoryOf(earlier).rules();
+        && newest.summary().dialect() == earlier.summary().dialect();
   }
 
   /** Whether the first was found with a service at 0 replicas that had some in the second. */

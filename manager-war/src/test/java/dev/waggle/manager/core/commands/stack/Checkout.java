@@ -22,7 +22,6 @@ import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.model.stack.DirectoryUse;
 import dev.waggle.model.stack.KeptSource;
-import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.testing.TestImages;
@@ -84,6 +83,8 @@ public final class Checkout {
               + scene
               + expected.substring(expected.indexOf("\n\n", start));
     }
+    // A deploy no longer has the rules 1.
+    expected = expected.replaceAll("(?m)^# .*; rules 1\n(.+\n)*\n", "");
     assertThat(present).usingCharset(UTF_8).hasContent(expected);
   }
 
@@ -92,10 +93,10 @@ public final class Checkout {
   }
 
   /** Deploys, and returns the plan or the refusal, where the tasks run, and the pins. */
-  List<String> deploy(String stack, int rules) {
+  List<String> deploy(String stack) {
     List<String> lines = new ArrayList<>();
     try {
-      StackPlan plan = shop.submit(shop.command(stack, request(stack, rules))).plan().orElseThrow();
+      StackPlan plan = shop.submit(shop.command(stack, request(stack))).plan().orElseThrow();
       plan.notes().forEach(note -> lines.add(note.level().apiName() + " " + note.format()));
       plan.data().forEach(data -> lines.add("data " + data.name() + ": " + data.text()));
       lines.addAll(Shop.lines(plan.changes()));
@@ -119,7 +120,7 @@ public final class Checkout {
     return waits.isEmpty() ? "" : ", waiting " + waits;
   }
 
-  public DeployRequest request(String stack, int rules) {
+  public DeployRequest request(String stack) {
     Map<String, Payload> sent = new TreeMap<>();
     files.forEach((path, text) -> sent.put(path, Shop.bytes(text)));
     StackSource source =
@@ -140,16 +141,15 @@ public final class Checkout {
             return Optional.ofNullable(variables.get(name));
           }
         };
-    LoadedStack loaded = ComposeLoader.load(stack, Dialect.COMPOSE, source, disk, Set.of(), rules);
+    LoadedStack loaded = ComposeLoader.load(stack, Dialect.COMPOSE, source, disk, Set.of());
     Map<String, ClientDirectory> found = new TreeMap<>();
     loaded.binds().stream()
-        .filter(bind -> rules >= StackMemory.DATA_STAYS && bind.use().isPresent())
+        .filter(bind -> bind.use().isPresent())
         .forEach(bind ->
             found.computeIfAbsent(
                 bind.relative().orElseThrow(),
                 path -> describe(path, bind.use().orElseThrow()).orElse(null)));
     return DeployRequest.of(source.withFiles(read))
-        .withRules(Optional.of(rules))
         .withDirectories(Optional.of(found).filter(_ -> !found.isEmpty()))
         .withImages(loaded.builds().isEmpty() ? Optional.empty() : Optional.of(build(loaded)));
   }

@@ -28,7 +28,7 @@ class DatabasePasswordsTest {
   private List<String> deploy(String file, String password) {
     checkout.files.put("compose.yaml", file);
     checkout.variables.put("DB_PASSWORD", password);
-    List<String> lines = checkout.deploy("shop", 2);
+    List<String> lines = checkout.deploy("shop");
     assertThat(lines).noneMatch(line -> line.contains(password));
     checkout.shop.disks.fill("shop_data", checkout.world.nodesOf("shop_db").getFirst());
     return lines.stream().filter(line -> line.startsWith("refused")).toList();
@@ -45,7 +45,7 @@ class DatabasePasswordsTest {
         .contains("gets another POSTGRES_PASSWORD,", "\\password")
         .endsWith("--use-data shop_db:password");
     checkout.shop.deploy(
-        checkout.request("shop", 2).withUseData(Optional.of(List.of("shop_db:password"))));
+        checkout.request("shop").withUseData(Optional.of(List.of("shop_db:password"))));
     assertThat(deploy(file, "word-2")).isEmpty();
   }
 

@@ -136,9 +136,9 @@ class FileRunTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, n1", "1, n2", "1, n3", "2, n1", "2, n2", "2, n3"})
-  void a_tool_and_a_stopped_service_find_the_data(int rules, String node) {
-    shop.rules = Optional.of(rules);
+  @CsvSource({"true, n1", "true, n2", "true, n3", "false, n1", "false, n2", "false, n3"})
+  void a_tool_and_a_stopped_service_find_the_data(boolean isUnprotected, String node) {
+    shop.isUnprotected = isUnprotected;
     shop.disks.fill("shop_rows", node);
     deploy(file(WEB));
     assertThat(world.nodesOf("shop_web")).containsExactly(node);
@@ -170,14 +170,14 @@ class FileRunTest {
 
   @Test
   void unpinned_data_that_may_be_on_a_silent_node_gets_no_empty_copy() {
-    shop.rules = Optional.of(1);
+    shop.isUnprotected = true;
     deploy(file(WEB.replace("]}", "], scale: 0}")));
     shop.disks.silent.add("n3");
 
     assertThatThrownBy(() -> runDeployed("web"))
         .hasMessageContaining("n3 does not answer, and may have volume shop_rows");
-    assertThatThrownBy(() -> run(file(WEB, TOOL.formatted("rows")), "tool"))
-        .hasMessageContaining("n3 does not answer");
+    run(file(WEB, TOOL.formatted("rows")), "tool");
+    assertThat(world.running("once")).isEmpty();
   }
 
   @ParameterizedTest

@@ -8,7 +8,6 @@ import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.stack.Note;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a plan says about a restart and a rename. */
@@ -31,12 +30,12 @@ class PlanAdviceTest {
 
   @Test
   void a_restart_names_the_running_services_that_depend_on_it() {
-    shop.rules = Optional.of(1); // the rules 2 add a note on the names of a scaled service
+
     shop.deploy(FILE);
     assertThat(notes("db:1", "db:2"))
         .containsExactly("service shop_db restarts, and shop_front and shop_web depend on it");
     assertThat(notes("app:1", "app:2")).as("a job, and start-first").isEmpty();
-    assertThat(notes("replicas: 1", "replicas: 2")).isEmpty();
+    assertThat(notes("replicas: 1", "replicas: 2")).noneMatch(note -> note.contains("restarts"));
     assertThat(notes("front:1", "front:2")).isEmpty();
     assertThat(shop.deploy(shop.request(FILE.replace("db:1", "db:2")).withStrict(true)).changed())
         .isTrue();

@@ -91,24 +91,22 @@ class ReleasedMountsTest {
   void each_kind_of_mount_is_deployed_as_by_0_5() throws IOException {
     for (Kind kind : KINDS) {
       String one = "db: {%s}".formatted(kind.keys());
-      for (int rules = 1; rules <= 2; rules++) {
-        record(kind, Origin.WITHOUT_COMPOSE, rules, one);
-        if (!kind.source().isEmpty()) {
-          record(kind, Origin.FROM_ELSEWHERE, rules, one);
-        }
+      record(kind, Origin.WITHOUT_COMPOSE, one);
+      if (!kind.source().isEmpty()) {
+        record(kind, Origin.FROM_ELSEWHERE, one);
       }
-      // Only for relative binds under the rules 2 does a client say where it is.
+      // Only for relative binds does a client say where it is.
       if (kind.source().startsWith("/srv/shop")) {
-        record(kind, Origin.FROM_THE_COMPOSE_MACHINE, 2, one);
+        record(kind, Origin.FROM_THE_COMPOSE_MACHINE, one);
       }
       String replicas = "db: {%s, deploy: {replicas: 2}}".formatted(kind.keys());
-      record(kind, Origin.FROM_ELSEWHERE, 2, replicas);
-      record(kind, Origin.FROM_ELSEWHERE, 2, one + ", " + replicas.replace("db: {", "web: {"));
+      record(kind, Origin.FROM_ELSEWHERE, replicas);
+      record(kind, Origin.FROM_ELSEWHERE, one + ", " + replicas.replace("db: {", "web: {"));
     }
     Checkout.assertAsReleased("e96d416-mounts.txt", lines);
   }
 
-  private void record(Kind kind, Origin origin, int rules, String services) {
+  private void record(Kind kind, Origin origin, String services) {
     Checkout checkout = new Checkout();
     checkout.files.putAll(FILES);
     checkout.files.put("compose.yaml", "services: {" + services + "}\n" + VOLUMES);
@@ -119,8 +117,8 @@ class ReleasedMountsTest {
     if (origin == Origin.FROM_THE_COMPOSE_MACHINE) {
       checkout.machine = "n3";
     }
-    lines.add("# %s; %s; rules %d".formatted(services, origin, rules));
-    lines.addAll(checkout.deploy("shop", rules));
+    lines.add("# %s; %s; rules 2".formatted(services, origin));
+    lines.addAll(checkout.deploy("shop"));
     checkout.shop.stack().services().forEach(service -> lines.add(spec(service)));
     lines.add("");
   }

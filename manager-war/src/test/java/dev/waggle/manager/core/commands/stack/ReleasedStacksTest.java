@@ -25,10 +25,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Stacks with volumes and binds, in snapshots that released versions wrote. A second file lists the
@@ -119,9 +119,9 @@ class ReleasedStacksTest {
   }
 
   /** Writes the files to add to this test's resources at the next release. */
-  @ParameterizedTest
-  @ValueSource(strings = {"stacks", "stacks-rules-2"})
-  void the_present_stacks_are_written_down(String name) throws IOException {
+  @Test
+  void the_present_stacks_are_written_down() throws IOException {
+    String name = "stacks-rules-2";
     Shop shop = swarm(name);
     // Skip the ids that the test that loads this snapshot will generate.
     IntStream.range(0, 10_000).forEach(_ -> shop.world.now().freshId());
@@ -129,8 +129,7 @@ class ReleasedStacksTest {
       DeployRequest first =
           request(shop, name, project)
               .withDialect(Optional.of(project.dialect()))
-              .withUseData(Optional.of(List.of("old", "old-2")))
-              .withRules(name.endsWith("-rules-2") ? Optional.empty() : Optional.of(1));
+              .withUseData(Optional.of(List.of("old", "old-2")));
       shop.submit(shop.command(project.name(), first));
     }
     shop.world.pass(SETTLE_SECONDS);
@@ -146,14 +145,16 @@ class ReleasedStacksTest {
     Files.write(target.resolve(name + ".warnings"), warnings);
   }
 
-  /** The rules 2 refuse some binds whose files the nodes lack. */
+  /** A deploy refuses some new binds whose files the nodes lack. */
   private static Shop swarm(String snapshot) {
     Shop shop = new Shop();
     if (snapshot.endsWith("-rules-2")) {
-      String project = "/home/anna/relative-compose/";
-      shop.disks.fill(project + "empty.json", "n1");
-      Stream.of(project + "html", "/srv/uploads", "/etc/localtime")
-          .forEach(path -> shop.disks.fill(path, "n1", "n2", "n3"));
+      for (Dialect dialect : Dialect.values()) {
+        String project = "/home/anna/relative-" + dialect.apiName() + "/";
+        shop.disks.fill(project + "empty.json", "n1");
+        Stream.of(project + "html", project + "proxy.conf", "/srv/uploads", "/etc/localtime")
+            .forEach(path -> shop.disks.fill(path, "n1", "n2", "n3"));
+      }
     }
     return shop;
   }

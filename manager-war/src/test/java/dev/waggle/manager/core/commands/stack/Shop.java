@@ -8,6 +8,7 @@ import dev.waggle.manager.adapter.host.LocalHost;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.adapter.rest.stack.StackRollback;
 import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
@@ -26,6 +27,7 @@ import dev.waggle.model.meta.Release;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -33,6 +35,7 @@ import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.model.task.TaskState;
@@ -87,7 +90,10 @@ public final class Shop {
   public final Registry registry = new Registry();
   public final Disks disks = new Disks();
   public final Layers layers = new Layers();
-  public Optional<Integer> rules = Optional.empty();
+
+  /** Whether a deploy adds no labels, as with Docker or an old version. */
+  public boolean isUnprotected;
+
   public final Map<String, String> files =
       new TreeMap<>(Map.of("key.txt", "first-key", ".env", "TOKEN=first-token"));
 
@@ -178,7 +184,7 @@ public final class Shop {
   public DeployRequest request(String yaml) {
     Map<String, Payload> sent = new TreeMap<>(Map.of("compose.yaml", bytes(yaml)));
     files.forEach((path, text) -> sent.put(path, bytes(text)));
-    return DeployRequest.of(KeptSource.NONE.source().withFiles(sent)).withRules(rules);
+    return DeployRequest.of(KeptSource.NONE.source().withFiles(sent));
   }
 
   public static Payload bytes(String text) {
@@ -188,7 +194,20 @@ public final class Shop {
   public StackCommand command(String name, DeployRequest request) {
     StackFiles loaded = StackFiles.load(new Stack(world.state(), name), request);
     assertThat(loaded.refusal()).isEmpty();
-    return loaded.command(loaded.desired(registry, disks, layers));
+    DesiredStack wanted = loaded.desired(registry, disks, layers);
+    if (isUnprotected) {
+      List<ServiceSpec> specs = new ArrayList<>(wanted.services());
+      specs.replaceAll(spec -> {
+        Map<String, String> labels =
+            new TreeMap<>(
+                loaded.loaded().service(spec.nameOrEmpty()).orElseThrow().labelsOrEmpty());
+        labels.remove(Label.OWN_NAMES.key());
+        return spec.withLabels(labels);
+      });
+      wanted =
+          wanted.withServices(specs).withMemory(wanted.memory().withRules(StackMemory.AS_WRITTEN));
+    }
+    return loaded.command(wanted);
   }
 
   public StackPlan plan(String yaml) {

@@ -368,7 +368,7 @@ class StackDeployTest {
 
   /** Returns the file of a pinned service whose label has no effect. */
   private String asAnOlderLeaderStoresIt(int replicas) {
-    shop.rules = Optional.of(1);
+    shop.isUnprotected = true;
 
     String file =
         """
@@ -393,7 +393,7 @@ class StackDeployTest {
         NetworkCommands.create(
             EngineJson.api()
                 .fromJson("{\"Name\":\"net\",\"Ingress\":" + ingress + "}", NetworkSpec.class)));
-    shop.rules = Optional.of(2);
+
     return "services: {db: {image: db, ports: ['127.0.0.1:5432:5432']}}";
   }
 
@@ -438,7 +438,7 @@ class StackDeployTest {
 
   @Test
   void scaling_keeps_the_tasks_and_says_how_to_renew_their_own_names() {
-    shop.rules = Optional.of(2);
+
     shop.deploy("services: {db: {image: db}}");
     String remedy = "docker service update --force shop_db";
 

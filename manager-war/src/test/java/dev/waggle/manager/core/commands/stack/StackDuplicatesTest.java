@@ -94,9 +94,7 @@ class StackDuplicatesTest {
     deploy("live", DB);
     assertThatThrownBy(() -> deploy("trial", DB))
         .hasMessageContainingAll("live_db runs the same service on volume rows", "pinned-overlap");
-    shop.rules = Optional.of(1);
-    assertThatThrownBy(() -> deploy("trial", DB)).hasMessageContaining("live_db");
-    shop.rules = Optional.empty();
+
     deploy("trial", OVERLAP);
     assertThat(world.nodesOf("trial_db")).containsExactly("n2");
   }

@@ -310,7 +310,7 @@ class StackRegistryTest {
 
   @Test
   void the_plan_names_the_policy_only_for_a_moved_tag_with_pinned_data() {
-    shop.rules = Optional.of(2);
+
     String yaml = PLAIN.replace("{db:", "{web: {image: r.test/web}, db:");
     shop.deploy(yaml);
     shop.registry.push(WEB, 'b');

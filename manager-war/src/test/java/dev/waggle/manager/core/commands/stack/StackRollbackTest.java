@@ -18,9 +18,11 @@ import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.Epoch;
 import java.time.Instant;
@@ -276,7 +278,7 @@ class StackRollbackTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "dev.waggle.cron: manual"})
   void a_job_stays_with_its_volume(String schedule) {
-    shop.rules = Optional.of(1); // only the label pins
+    shop.isUnprotected = true; // only the label pins
     world.withEmptyDisks();
 
     String file =
@@ -295,6 +297,10 @@ class StackRollbackTest {
         """
             .formatted(schedule);
     shop.rollOut(file);
+    StackRevision first = shop.stack().newest().orElseThrow();
+    world.change(draft ->
+        draft.put(
+            first.withMemory(first.memory().map(old -> old.withRules(StackMemory.DATA_STAYS)))));
     shop.rollOut(file.replace("#pin", "dev.waggle.volumes: pinned"));
     world.force("shop_backup");
     world.pass(3);

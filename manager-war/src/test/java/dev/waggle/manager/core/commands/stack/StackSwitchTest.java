@@ -400,7 +400,7 @@ class StackSwitchTest {
   @ParameterizedTest
   @ValueSource(strings = {"restart: always", "restart: 'no'"})
   void data_without_a_pin_is_found_again(String restart) {
-    shop.rules = Optional.of(1);
+    shop.isUnprotected = true;
     shop.rollOut(web(restart + ", volumes: ['data:/d']") + "\nvolumes: {data: {}}");
     List<String> nodes = world.nodesOf(WEB);
     type(STOP);

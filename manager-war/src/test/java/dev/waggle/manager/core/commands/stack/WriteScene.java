@@ -57,7 +57,7 @@ final class WriteScene {
   WriteScene(String mode, String labels) {
     this.mode = mode;
     world.withEmptyDisks();
-    shop.rules = Optional.of(1); // only the labels of the scene, and no pins by default
+    shop.isUnprotected = true; // only the labels of the scene, and no pins by default
     shop.deploy(file(1, labels));
     world.submit(update(web().spec(), Optional.of("login-1")));
     world.pass(2);

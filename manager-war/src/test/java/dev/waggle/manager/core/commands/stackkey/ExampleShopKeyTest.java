@@ -9,7 +9,6 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.KeptNames;
-import dev.waggle.model.stack.StackMemory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
@@ -41,7 +40,7 @@ class ExampleShopKeyTest {
     key.checkout.files.put("backup.env", "RESTIC_PASSWORD=a");
     key.checkout.files.put(
         ".env", "DB_PASSWORD=b\nCOMPOSE_FILE=compose.replicated.yaml\nCOMPOSE_PROFILES=backup");
-    DeployRequest first = key.checkout.request("shop", StackMemory.DATA_STAYS);
+    DeployRequest first = key.checkout.request("shop");
     shop.deploy(first);
     shop.disks.settle(shop.world);
     Map<String, Object> before = specs();

@@ -12,16 +12,20 @@ import dev.waggle.manager.core.commands.service.OneOffCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.stack.Shop;
 import dev.waggle.manager.core.commands.stackvalues.KeptInputs;
+import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.RemoteClient;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.model.stack.StackSource;
+import dev.waggle.protocol.data.DataReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -473,7 +477,25 @@ class KeyRuleTest {
     String onlyDb = "services: {db: {image: 'db:1', volumes: ['rows:/db']}}\nvolumes: {rows: {}}";
 
     assertThat(key.deploy(key.request(onlyDb).withPrune(true))).contains("cannot remove a service");
-    assertThat(key.deploy(key.request(FILE).withRules(Optional.of(1)))).contains("--rules");
+    assertThat(key.deploy(key.request(FILE).withDialect(Optional.of(Dialect.DOCKER))))
+        .contains("--dialect");
+  }
+
+  @Test
+  void a_key_protects_a_stack_of_an_old_version() {
+    shop.isUnprotected = true;
+    key.asAdministrator("shop", FILE);
+    String volume = "a".repeat(64);
+    Disks.report(shop.world, "shop_web", _ -> volume);
+    String node = shop.world.nodesOf("shop_web").getFirst();
+    String task = shop.world.running("shop_web").getFirst().id().value();
+    shop.disks.fill(volume, node);
+    List<DataReport.UsedMount> mounts = List.of(new DataReport.UsedMount(volume, "/v", true, true));
+    shop.disks.containers.put(
+        node, List.of(new DataReport.DataUser("c", true, task, "shop", "web", mounts)));
+
+    assertThat(key.deploy(FILE)).isEmpty();
+    assertThat(Labels.pins(shop.world.node(node).spec())).contains(volume);
   }
 
   @ParameterizedTest

@@ -20,9 +20,9 @@ class KeptOverrideTest {
   private DeployRequest deployAndLose(String web, String override, List<String> chosen) {
     checkout.files.put("compose.yaml", "services: {web: " + web + "}");
     checkout.files.put(OVERRIDE, "services: {web: " + override + "}");
-    checkout.shop.deploy(checkout.request("shop", 2).withCompose(chosen));
+    checkout.shop.deploy(checkout.request("shop").withCompose(chosen));
     checkout.files.remove(OVERRIDE);
-    return checkout.request("shop", 2).withKeep(KEEP);
+    return checkout.request("shop").withKeep(KEEP);
   }
 
   @ParameterizedTest
@@ -35,7 +35,7 @@ class KeptOverrideTest {
     assertThat(checkout.shop.deploy(bare).plan().orElseThrow().changes()).isEmpty();
 
     checkout.files.put("compose.yaml", "services: {web: {image: w2}}");
-    DeployRequest next = checkout.request("shop", 2).withKeep(KEEP);
+    DeployRequest next = checkout.request("shop").withKeep(KEEP);
     checkout.shop.deploy(next);
     assertThat(checkout.shop.deploy(next).plan().orElseThrow().changes()).isEmpty();
     assertThat(

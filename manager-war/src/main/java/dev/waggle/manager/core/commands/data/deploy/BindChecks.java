@@ -21,11 +21,8 @@ import java.util.Optional;
 
 /** Checks the source of each bind mount against what exists on the nodes. */
 record BindChecks(
-    Stack stack,
-    DataScan dataScan,
-    Map<String, ClientDirectory> found,
-    boolean pinsData,
-    List<Note> notes) {
+    Stack stack, DataScan dataScan, Map<String, ClientDirectory> found, List<Note> notes) {
+
   ServiceSpec check(ServiceSpec spec, WrittenBind bind) {
     Mount mount = Specs.mountAt(spec, bind.target()).orElseThrow();
     LocalData data = LocalData.of(spec.nameOrEmpty(), mount, 1).orElse(null);
@@ -42,13 +39,10 @@ record BindChecks(
     boolean pinned = DataClaims.of(spec, Labels.policies(spec), 1).contains(data);
     if (bind.relative().isPresent()) {
       ClientDirectory ofClient = found.get(bind.relative().get());
-      if (pinsData && ofClient != null && deployed.isEmpty()) {
+      if (ofClient != null && deployed.isEmpty()) {
         new MissingFiles(stack.state(), dataScan, bind, ofClient).refuse(spec, data, pinned);
       }
-      if (pinsData
-          && (pinned || copies.shared())
-          && notes.remove(bind.notCopied())
-          && copies.isNowhere()) {
+      if ((pinned || copies.shared()) && notes.remove(bind.notCopied()) && copies.isNowhere()) {
         notes.add(
             bind.place()
                 .withMessage(
@@ -57,7 +51,7 @@ record BindChecks(
                         "no node has "
                             + data.source()
                             + ", so it starts empty: if it needs files, copy them to one node first")));
-      } else if (pinsData && notes.remove(bind.notCopied())) {
+      } else if (notes.remove(bind.notCopied())) {
         notes.add(
             bind.place()
                 .withMessage(
@@ -75,7 +69,7 @@ record BindChecks(
     // An unresponsive node may have the path. A pinned task waits for that node's answer, but an
     // unpinned one would start with an empty directory.
     boolean isNew = copies.isNowhere() || (missing && pinned);
-    if (pinsData && bind.creates() && deployed.map(BindChecks::createsSource).orElse(isNew)) {
+    if (bind.creates() && deployed.map(BindChecks::createsSource).orElse(isNew)) {
       BindOptions options =
           mount
               .bindOptions()
@@ -88,7 +82,9 @@ record BindChecks(
       notes.add(
           bind.place()
               .withMessage(
-                  pinsData ? Note.Level.WARNING : Note.Level.INFO,
+                  deployed.isEmpty() || stack.memory().isProtected()
+                      ? Note.Level.WARNING
+                      : Note.Level.INFO,
                   "no node has it, so nodes will reject the tasks: create it, or use the long form with bind.create_host_path: true"));
     }
     return spec;

@@ -24,6 +24,7 @@ import dev.waggle.model.policy.WriterIdentity;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
+import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.DataUser;
@@ -63,23 +64,30 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
     for (Map.Entry<String, String> volume : adopted.entrySet()) {
       String target = volume.getKey().substring(volume.getKey().indexOf(':') + 1);
       if (volume.getKey().startsWith(prefix) && isUnnamed(spec, target)) {
-        Mount mount =
-            Specs.mountAt(spec, target)
-                .orElseGet(() ->
-                    MountBuilder.builder()
-                        .type(Optional.of("volume"))
-                        .target(Optional.of(target))
-                        .extra(Extra.NONE)
-                        .build());
-        result = Specs.withMount(result, mount.withSource(Optional.of(volume.getValue())));
+        result = withVolume(result, target, volume.getValue());
         notes.add(
             Note.info(
                 Printable.line(
-                    "%s is an anonymous volume of Compose. \"docker volume prune\" deletes it while no container has it. So that a new swarm finds it, %s"
-                        .formatted(volume.getKey(), howToName(volume.getValue())))));
+                    "%s is an anonymous volume of %s. \"docker volume prune\" deletes it while no container has it. So that a new swarm finds it, %s"
+                        .formatted(
+                            volume.getKey(),
+                            stack.dialect() == Dialect.DOCKER ? "Docker" : "Compose",
+                            howToName(volume.getValue())))));
       }
     }
     return result;
+  }
+
+  static ServiceSpec withVolume(ServiceSpec spec, String target, String name) {
+    Mount mount =
+        Specs.mountAt(spec, target)
+            .orElseGet(() ->
+                MountBuilder.builder()
+                    .type(Optional.of("volume"))
+                    .target(Optional.of(target))
+                    .extra(Extra.NONE)
+                    .build());
+    return Specs.withMount(spec, mount.withSource(Optional.of(name)));
   }
 
   private void forgetMissing(String prefix, Map<String, String> adopted, List<Note> notes) {
@@ -94,26 +102,6 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
                         place + " starts empty: no node has its former volume " + name)));
           }
         });
-  }
-
-  /** Warns of the anonymous volumes that a new service does not get under the rules 1. */
-  void warnNotAdopted(ServiceSpec spec, List<Note> notes) {
-    if (stack.service(spec.nameOrEmpty()).isEmpty()
-        && !spec.isJob()
-        && !spec.labelsOrEmpty().containsKey(Label.VOLUMES_ANONYMOUS.key())) {
-      containersByMounts(spec)
-          .forEach((mounts, container) ->
-              mounts.forEach(mount ->
-                  notes.add(
-                      Note.warning(
-                          Printable.line(
-                              "%s:%s starts empty: the rules 1 do not take over the anonymous volume of %s. To keep its data, %s"
-                                  .formatted(
-                                      spec.nameOrEmpty(),
-                                      mount.target(),
-                                      container,
-                                      howToName(mount.source())))))));
-    }
   }
 
   private static String howToName(String volume) {
@@ -160,11 +148,11 @@ record ComposeContainers(Stack stack, DataScan dataScan) {
     }
   }
 
-  private static boolean mayHoldData(ServiceSpec spec, String target) {
+  static boolean mayHoldData(ServiceSpec spec, String target) {
     return isUnnamed(spec, target) && !Specs.isScratch(spec, target);
   }
 
-  private static boolean isUnnamed(ServiceSpec spec, String target) {
+  static boolean isUnnamed(ServiceSpec spec, String target) {
     return Specs.mountAt(spec, target)
         .map(AnonymousVolumes::isAnonymous)
         .orElse(!Specs.hasDirectoryAt(spec, target));

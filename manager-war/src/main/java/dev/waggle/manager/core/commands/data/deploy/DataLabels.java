@@ -111,7 +111,9 @@ final class DataLabels {
             Label.VOLUMES,
             VolumeRules.PINNED);
     // A volume whose name depends on the node cannot be pinned.
-    return Labels.policies(labelled).pinned() ? labelled : spec;
+    return Labels.policies(labelled).pinned() && !FirstProtection.usesCopies(stack, labelled)
+        ? labelled
+        : spec;
   }
 
   private boolean needsPin(ServiceSpec spec, LocalData data) {
@@ -132,7 +134,7 @@ final class DataLabels {
             stack.state(), dataScan.inventory(), data, DataGroup.allowedFor(List.of(spec)));
     boolean decidedEarlier =
         running.filter(old -> DataPolicy.of(old.spec()).mayJoinPin()).isPresent()
-            && stack.memory().keepsData();
+            && stack.memory().isProtected();
     if ((copies.shared() && copies.copies() <= 1) || dataScan.isOneEngine()) {
       return false;
     }

@@ -39,8 +39,9 @@ record DataNotes(Stack after, DesiredStack wanted, List<Note> all) {
         .anyMatch(task ->
             !service.spec().isJob()
                 && task.state() == TaskState.RUNNING
-                && task.anonymousVolumes().size()
-                    > new TaskData(after.state(), task).keptVolumes().size())) {
+                && !task.anonymousVolumes().stream()
+                    .map(LocalData::volume)
+                    .allMatch(new TaskData(after.state(), task)::mounts))) {
       note(
           service,
           "its running tasks have anonymous volumes that end with them. If that data counts, copy it to a named volume before an update");

@@ -142,12 +142,11 @@ public record DeployPinner(
   private void refuseDuplicate(
       VolumePins pins, DataOwners owners, Set<String> file, Service service) {
     ServiceSpec spec = service.spec();
-    boolean keepsData = wanted.memory().keepsData();
+
     // Nothing is pinned on one engine, but all its nodes see the same files.
-    boolean isEverywhere =
-        keepsData && wanted.dataScan().isOneEngine() && service.dataPolicy().followsPins();
+    boolean isEverywhere = wanted.dataScan().isOneEngine() && service.dataPolicy().followsPins();
     // A new service is refused beside any other program of its image, too.
-    boolean isNew = keepsData && before.service(service.name()).isEmpty();
+    boolean isNew = before.service(service.name()).isEmpty();
     for (LocalData data :
         isEverywhere
             ? DataClaims.mounted(spec)

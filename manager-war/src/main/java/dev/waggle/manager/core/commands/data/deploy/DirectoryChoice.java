@@ -8,6 +8,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.stack.ClientDirectory;
+import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.DirectoryUse;
 import dev.waggle.model.stack.DirectoryUse.Code;
 import dev.waggle.model.stack.DirectoryUse.Role;
@@ -71,7 +72,7 @@ record DirectoryChoice(
     if (hasArchive
         && use.role() == Role.READ_ONLY
         && !hasOtherWriter()
-        && (!wasBound || isClientsOwnCopy())) {
+        && (!wasBound || (isClientsOwnCopy() && !isReadOnNodes()))) {
       return warnOfHidden(sent(), "the absolute path");
     }
     // A node also has the project's directory if the engine has only created ./pgdata in it.
@@ -165,7 +166,7 @@ record DirectoryChoice(
     String stays =
         "is not sent: it stays a bind of %s on %s"
             .formatted(source, Locator.names(stack.state(), copies.filled().keySet()));
-    if (hasArchive && !hasOtherWriter() && isClientsOwnCopy()) {
+    if (hasArchive && !isReadOnNodes() && !hasOtherWriter() && isClientsOwnCopy()) {
       stays += ", and a changed file restarts nothing. To send it, write :ro" + writer();
     }
     return bind(Note.Level.INFO, use.role() == Role.DATA && isClientsOwnCopy() ? "" : stays);
@@ -225,6 +226,14 @@ record DirectoryChoice(
         || stack.services().stream()
             .flatMap(service -> Specs.mounts(service.spec()).stream())
             .anyMatch(mount -> mount.source().equals(Optional.of(source)));
+  }
+
+  /** Docker's command binds it. Sending it would restart the tasks at each change of command. */
+  private boolean isReadOnNodes() {
+    return stack.dialect() == Dialect.DOCKER
+        && stack.services().stream()
+            .flatMap(service -> Specs.mounts(service.spec()).stream())
+            .anyMatch(mount -> mount.source().equals(Optional.of(source)) && !mount.isWritable());
   }
 
   /** Whether the client has read the only copy that the nodes have. Sending it hides nothing. */

@@ -15,7 +15,6 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.AnonymousVolumes;
-import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -44,7 +43,7 @@ public final class PlanDataSection {
   private final VolumePins pins;
   private final List<DataLine> lines = new ArrayList<>();
   private final DataNotes notes;
-  private final List<String> unpinned = new ArrayList<>();
+
   private boolean addsPins;
 
   /**
@@ -79,7 +78,7 @@ public final class PlanDataSection {
         .filter(one -> one.writable() || pins.isPinned(one))
         .limit(MAX_LINES)
         .forEach(one -> add(one, List.copyOf(users.getOrDefault(one.source(), Set.of()))));
-    if (addsPins && wanted.memory().keepsData()) {
+    if (addsPins) {
       notes
           .all()
           .add(
@@ -87,16 +86,6 @@ public final class PlanDataSection {
                   "data is not replicated: a service with local data, also in its image's VOLUME, waits while its node is down. For a cache that may start empty, put "
                       + DataAdvice.PER_NODE
                       + " into the volume's labels, or into deploy.labels if the service has only caches"));
-    }
-    if (!unpinned.isEmpty() && !wanted.memory().keepsData()) {
-      notes
-          .all()
-          .add(
-              Note.info(
-                  Printable.line(
-                      "a task that changes its node leaves "
-                          + Words.names(unpinned)
-                          + " behind: deploy with --rules 2 to keep services with their data")));
     }
   }
 
@@ -161,12 +150,6 @@ public final class PlanDataSection {
                   .filter(all -> all.copies() > 0)
                   .map(all -> "; found on " + Locator.names(after.state(), all.filled().keySet()))
                   .orElse("");
-      if (users.stream()
-          .anyMatch(user ->
-              DataPolicy.of(user.spec()).mayBePinned()
-                  && (users.size() > 1 || user.spec().isSingle()))) {
-        unpinned.add(data.source());
-      }
     }
 
     addsPins |=

@@ -9,7 +9,6 @@ import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.ClientDirectory;
-import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackMemory;
@@ -46,23 +45,21 @@ public record StackData(
     sources.rebase(firstScan, loaded.services());
 
     List<ServiceSpec> specs = new ArrayList<>(loaded.services());
-    boolean pinsData = loaded.memory().keepsData();
+
     List<WrittenBind> binds = new ArrayList<>(written);
-    binds.removeIf(bind -> pinsData && sent.replace(bind, specs, firstScan));
+    binds.removeIf(bind -> sent.replace(bind, specs, firstScan));
     sources.retain(binds);
     specs.replaceAll(spec -> sources.applyTo(spec, notes));
 
     Map<String, String> adopted = new TreeMap<>(stack.memory().volumes());
     ComposeContainers compose = new ComposeContainers(stack, firstScan);
-    if (pinsData) {
-      specs.forEach(spec -> compose.checkSilentNodes(spec, notes));
-      specs.replaceAll(spec -> DataLabels.addAnonymousLabel(stack, firstScan, spec));
-    }
+    specs.forEach(spec -> compose.checkSilentNodes(spec, notes));
+    specs.forEach(spec -> adopted.putAll(FirstProtection.anonymousVolumes(stack, firstScan, spec)));
+    List<String> known = List.copyOf(adopted.values());
+    specs.replaceAll(spec -> DataLabels.addAnonymousLabel(stack, firstScan, spec));
     specs.replaceAll(spec -> compose.adopt(spec, adopted, notes));
-    if (!pinsData && loaded.dialect() == Dialect.COMPOSE) {
-      specs.forEach(spec -> compose.warnNotAdopted(spec, notes));
-    }
-    if (!stack.memory().volumes().values().containsAll(adopted.values())) {
+
+    if (!known.containsAll(adopted.values())) {
       notes.add(
           Note.info(
               "the stack takes over anonymous volumes of Compose. After this deploy \"docker compose down\" is safe, without -v"));
@@ -76,17 +73,15 @@ public record StackData(
             .allMatch(firstScan::covers);
     DataScan dataScan =
         allSurveyed ? firstScan : DataScan.of(stack, specs, List.of(), directory, disks);
-    if (pinsData) {
-      specs.replaceAll(new DataLabels(stack, dataScan, specs)::addPinLabels);
-    }
-    BindChecks checks = new BindChecks(stack, dataScan, found, pinsData, notes);
+    specs.replaceAll(new DataLabels(stack, dataScan, specs)::addPinLabels);
+    BindChecks checks = new BindChecks(stack, dataScan, found, notes);
     binds.forEach(bind ->
         specs.replaceAll(
             spec -> spec.nameOrEmpty().equals(bind.service()) ? checks.check(spec, bind) : spec));
-    if (pinsData) {
-      notes.addAll(
-          new StaleFiles(stack.state(), dataScan, sent, hasLooked).check(specs, binds, disks));
-    }
+    notes.addAll(
+        new StaleFiles(stack.state(), dataScan, sent, hasLooked).check(specs, binds, disks));
+    boolean leavesOut =
+        loaded.inactive().stream().anyMatch(name -> stack.service(name).isPresent());
     StackMemory memory =
         BindSources.merge(
                 stack.memory(),
@@ -94,7 +89,8 @@ public record StackData(
                     .memory()
                     .withDirectories(sources.directories())
                     .withReplaced(sent.replaced()))
-            .withVolumes(adopted);
+            .withVolumes(adopted)
+            .withRules(leavesOut ? stack.memory().rules() : StackMemory.DATA_STAYS);
     List<PayloadSpec> payloads = new ArrayList<>(loaded.payloads());
     payloads.addAll(sent.configs());
     return loaded

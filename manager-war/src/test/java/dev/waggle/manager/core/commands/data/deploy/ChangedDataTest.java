@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,9 +37,9 @@ class ChangedDataTest extends MovedProject {
 
   @ParameterizedTest
   @CsvSource({"data,shop_data", "./uploads,/srv/shop/uploads"})
-  void the_backup_example_finds_the_data_under_the_rules_1(String source, String name)
+  void the_backup_example_finds_the_data_of_an_unpinned_service(String source, String name)
       throws IOException {
-    shop.rules = Optional.of(1);
+    shop.isUnprotected = true;
     disks.fill(name, "n3");
     String db = DB.replace("data:", source + ":");
     deploy(db);
@@ -51,7 +50,7 @@ class ChangedDataTest extends MovedProject {
             .replace("secrets: [backup]", "")
             .replace("  files:\n", "  files:\n    volumes: ['" + source + ":/data:ro']\n");
     assertThat(data(deploy(db, example)))
-        .containsExactly(name + ": found on n3; db and files stay there");
+        .containsExactly(name + ": on n3; db and files stay there");
   }
 
   @Test

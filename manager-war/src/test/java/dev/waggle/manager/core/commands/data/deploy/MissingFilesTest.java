@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.protocol.data.DataReport;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,9 +66,9 @@ class MissingFilesTest extends MovedProject {
   }
 
   @ParameterizedTest
-  @CsvSource({"1,db.sqlite,:rw", "2,db.sqlite,:ro", "2,database.yml,''"})
-  void other_files_become_configs(int rules, String file, String mode) {
-    shop.rules = Optional.of(rules);
+  @CsvSource({"db.sqlite,:ro", "database.yml,''"})
+  void other_files_become_configs(String file, String mode) {
+
     shop.files.put(file, "rows");
     deploy(web("./" + file + ":/f" + mode, 1));
     assertThat(mounts("web")).isEmpty();

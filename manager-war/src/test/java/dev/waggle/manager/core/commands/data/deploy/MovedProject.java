@@ -9,6 +9,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.ClientDirectory;
+import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.protocol.data.DataReport;
 import dev.waggle.testing.TestImages;
@@ -28,6 +29,7 @@ public abstract class MovedProject {
   protected String directory = "/srv/shop";
   protected final Map<String, ClientDirectory> directories = new HashMap<>();
   protected boolean strict;
+  protected Optional<Dialect> dialect = Optional.empty();
   protected List<String> useData = List.of();
   protected Optional<Map<String, String>> images = Optional.empty();
 
@@ -42,6 +44,7 @@ public abstract class MovedProject {
                     .withDirectory(Optional.of(directory))
                     .withDirectories(Optional.of(directories))
                     .withImages(images)
+                    .withDialect(dialect)
                     .withUseData(Optional.of(useData))
                     .withStrict(strict))
             .plan()

@@ -41,9 +41,9 @@ class StackBindsTest extends MovedProject {
   }
 
   @ParameterizedTest
-  @CsvSource({"1,./pg,/srv/shop/pg", "2,./pg,/srv/shop/pg", "2,../pg,/srv/pg"})
-  void another_checkout_keeps_the_source(int version, String written, String source) {
-    shop.rules = Optional.of(version);
+  @CsvSource({"./pg,/srv/shop/pg", "../pg,/srv/pg"})
+  void another_checkout_keeps_the_source(String written, String source) {
+
     disks.fill(source, "n2");
     deploy(db(written + ":/db"));
     directory = "/builds/7/shop";
@@ -62,7 +62,7 @@ class StackBindsTest extends MovedProject {
   @ParameterizedTest
   @ValueSource(strings = {"./pg", "../pg", "./"})
   void so_does_a_revision_of_an_older_version(String written) {
-    shop.rules = Optional.of(1);
+    shop.isUnprotected = true;
     deploy(db(written + ":/db"));
     world.change(
         draft -> draft.put(shop.stack().newest().orElseThrow().withMemory(Optional.empty())));

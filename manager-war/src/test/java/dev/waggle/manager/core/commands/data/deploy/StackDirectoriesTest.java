@@ -7,6 +7,7 @@ import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.commands.stack.Shop;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.ClientDirectory;
+import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.DirectoryArchive;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
@@ -98,11 +99,17 @@ class StackDirectoriesTest extends MovedProject {
   }
 
   @Test
-  void the_rules_1_send_nothing() {
-    shop.rules = Optional.of(1);
-    conf("laptop", "a=1");
+  void a_directory_that_docker_has_bound_stays_a_bind() {
+    shop.isUnprotected = true;
+    dialect = Optional.of(Dialect.DOCKER);
     deploy(READER);
-    assertThat(isSent()).isFalse();
+    String node = nodesOf("web").getFirst();
+    disks.fill("/srv/shop/conf", node);
+    conf(node, "a=1");
+    shop.isUnprotected = false;
+    world.change(draft -> shop.stack().revisions().forEach(draft::remove));
+    assertThat(deploy(READER).changes()).isEmpty();
+    assertThat(deploy(READER).changes()).isEmpty();
   }
 
   @Test

@@ -13,10 +13,8 @@ import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.AnonymousVolumes;
-import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.stack.Dialect;
@@ -25,7 +23,6 @@ import dev.waggle.model.stack.StackPlan;
 import dev.waggle.protocol.data.DataGuard;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StackVolumesTest extends MovedProject {
@@ -230,25 +227,6 @@ class StackVolumesTest extends MovedProject {
     deploy("db: {image: db}");
     assertThat(mounts("db").getFirst().source()).contains(volume);
     assertThat(nodesOf("db")).containsExactly("n3");
-  }
-
-  @Test
-  void a_stack_keeps_its_rules_beyond_its_removal_until_they_are_switched() {
-    shop.rules = Optional.of(1);
-    deploy(DB);
-    remove();
-    shop.rules = Optional.empty();
-    disks.fill("shop_data", "n3");
-    assertThat(deploy(DB).notes()).singleElement().asString().contains("shop_data", "--rules 2");
-    List<Task> running = world.running("shop_db");
-    shop.rules = Optional.of(2);
-    deploy(DB);
-    assertThat(world.running("shop_db")).isEqualTo(running);
-    assertThat(Labels.pins(world.node("n3").spec())).containsExactly("shop_data");
-    shop.rollBack();
-    assertThat(shop.stack().memory().rules()).isEqualTo(2);
-    shop.rules = Optional.of(3);
-    assertThatThrownBy(() -> deploy(DB)).hasMessageContaining("must be 1 or 2");
   }
 
   @Test
