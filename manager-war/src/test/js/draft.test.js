@@ -49,7 +49,7 @@ test("an unedited revision gives no value and makes no choice", () => {
   const { Files, Directory, Dialect } = draft.stored;
   assert.deepEqual(draft.request(["shop.yml"]), {
     ...{ Compose: [], Files, Directory, Dialect, Keep: [ENV, KEY, CONF] },
-    ...{ Set: undefined, Prune: false, Message: "" },
+    ...{ Set: undefined, Prune: false, NoPrune: undefined, Message: "" },
   });
   assert.equal(draft.shown.text, YAML);
   assert.equal(draft.find("variable", "COMPOSE_FILE"), undefined);

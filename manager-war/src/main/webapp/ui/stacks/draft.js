@@ -214,7 +214,8 @@ export class Draft {
       Set: orders.length ? orders : undefined,
       // If unset, the manager chooses. It remembers the dialect even of a removed stack.
       Dialect: Dialect || undefined,
-      Prune: !!Prune,
+      Prune: Prune === "yes",
+      NoPrune: Prune === "no" || undefined,
       Message,
     };
   }

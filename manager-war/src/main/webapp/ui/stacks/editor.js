@@ -101,8 +101,9 @@ const OPTIONS = [
     label: "Services that left the file",
     type: "select",
     options: [
-      ["", "Keep them"],
-      ["yes", "Remove them (--prune)"],
+      ["", "Remove them"],
+      ["no", "Keep them (--no-prune)"],
+      ["yes", "Also remove those that it never had (--prune)"],
     ],
   },
   { name: "Profiles", label: "Profiles (optional)" },

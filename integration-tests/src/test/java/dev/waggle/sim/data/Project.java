@@ -127,7 +127,7 @@ final class Project {
                 .withFiles(Map.of("compose.yaml", Payload.of(file.getBytes(UTF_8))))
                 .withDirectory(Optional.of(directory)))
         .withResolveImage(Optional.of(DeployRequest.ResolveImage.NEVER))
-        .withPrune(release.prune());
+        .withNoPrune(Optional.of(!release.prune()));
   }
 
   @Override

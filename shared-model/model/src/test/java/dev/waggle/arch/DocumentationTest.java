@@ -25,10 +25,12 @@ class DocumentationTest {
   /** Names that look like our classes but are not: API fields and values, and JVM settings. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
+          "AllowOlder",
           "Awaited",
           "Cleanup",
           "CleanupAfter",
           "FailedTask",
+          "NoPrune",
           "UnlessConverted",
           "CompilerThreadPriority",
           "Compose",

@@ -4,11 +4,15 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.waggle.cli.command.Caller;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.values.GitHead;
 import dev.waggle.node.Threads;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Asks git for the commit of a directory. */
 public record GitCommit(Caller caller, Path directory, Duration limit) {
@@ -18,6 +22,30 @@ public record GitCommit(Caller caller, Path directory, Duration limit) {
     return CompletableFuture.supplyAsync(this::read, Threads.perTask("waggle-git"))
         .orTimeout(limit.toMillis(), MILLISECONDS)
         .exceptionally(_ -> "");
+  }
+
+  /** Empty outside a repository, and in a directory that the commit lacks. */
+  public static Optional<GitHead> head(Git git, boolean allowOlder) {
+    return git.run(List.of("rev-parse", "HEAD:./"))
+        .flatMap(_ -> git.run(List.of("rev-list", "-1", "--timestamp", "HEAD", "--")))
+        .map(line -> List.of(line.strip().split(" ", 2)))
+        .map(words ->
+            new GitHead(
+                new GitHead.Commit(
+                    words.getLast(), Instant.ofEpochSecond(Long.parseLong(words.getFirst()))),
+                commits(git, "HEAD^@"),
+                commits(git, "--ancestry-path", "--all", "^HEAD"),
+                allowOlder));
+  }
+
+  private static List<String> commits(Git git, String... range) {
+    return git.run(
+            Stream.of(List.of("rev-list", "-100"), List.of(range), List.of("--"))
+                .flatMap(List::stream)
+                .toList())
+        .orElse("")
+        .lines()
+        .toList();
   }
 
   private String read() {

@@ -55,7 +55,10 @@ record Deployment(
             shouldPrompt());
     StackDeployed deployed = applied.deployed();
     deployed.record().ifPresent(record -> records.write(record, terminal));
-    return followOrUndo(applied, onFailure);
+    return Exit.unlessOutdated(
+        followOrUndo(applied, onFailure),
+        Stream.concat(applied.plan().notes().stream(), deployed.notes().stream()),
+        terminal);
   }
 
   int setValues(ValuesRequest request, OnFailure onFailure) {

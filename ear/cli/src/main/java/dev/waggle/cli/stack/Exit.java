@@ -1,5 +1,9 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.model.stack.Note;
+import java.util.stream.Stream;
+
 /** The exit statuses that scripts rely on. */
 final class Exit {
 
@@ -19,4 +23,14 @@ final class Exit {
   static final int NO_STATUS = 125;
 
   private Exit() {}
+
+  /** Success needs the digests of the deployed tags. Any other status stays. */
+  static int unlessOutdated(int exit, Stream<Note> notes, Terminal terminal) {
+    if (exit != DONE || notes.noneMatch(Note::isDoubt)) {
+      return exit;
+    }
+    terminal.printErr(
+        "a registry did not answer, so an image may be outdated: run this again. To keep the deployed images, add --resolve-image changed");
+    return UNKNOWN;
+  }
 }

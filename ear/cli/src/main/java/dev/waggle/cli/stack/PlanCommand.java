@@ -33,6 +33,9 @@ public final class PlanCommand extends StackCommand.WithLogins {
       terminal.printPlan(plan.lines());
       terminal.print("Check: " + plan.stack().check());
     }
-    return plan.hasChanges() && exitCode ? Exit.CHANGES : Exit.DONE;
+    return exitCode
+        ? Exit.unlessOutdated(
+            plan.hasChanges() ? Exit.CHANGES : Exit.DONE, plan.stack().notes().stream(), terminal)
+        : Exit.DONE;
   }
 }

@@ -7,6 +7,8 @@ import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.image.BuildLeaks;
 import dev.waggle.cli.image.ImageBuilder;
 import dev.waggle.cli.local.DockerLogins;
+import dev.waggle.cli.local.Git;
+import dev.waggle.cli.local.GitCommit;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.Build;
 import dev.waggle.model.stack.ClientDirectory;
@@ -51,6 +53,12 @@ final class PlanOptions extends ComposeOptions {
   @Option(names = "--prune")
   boolean prune;
 
+  @Option(names = "--no-prune")
+  boolean noPrune;
+
+  @Option(names = "--allow-older")
+  boolean allowOlder;
+
   @Option(names = "--resolve-image", paramLabel = "always|changed|never")
   Optional<String> resolveImage = Optional.empty();
 
@@ -75,6 +83,7 @@ final class PlanOptions extends ComposeOptions {
     Failure.require(
         imagesFrom.isEmpty() || !(build || builds.fromRegistry),
         "--images-from gives the images: leave out --build and --from-registry");
+    Failure.require(!(prune && noPrune), "use only one of --prune and --no-prune");
     builds.noBuild |= imagesFrom.isPresent();
     return new Project(this, call.caller(), call.terminal().in());
   }
@@ -124,6 +133,8 @@ final class PlanOptions extends ComposeOptions {
         .forEach(file -> terminal.printErr("sending from outside the project: " + file));
     Optional<String> resolve = resolveImage.map(word -> word.toUpperCase(Locale.ROOT));
     List<String> registries = StackSpecs.registriesOf(loaded.specs().services());
+    // A leader of 0.6 knows neither the newer fields, nor the defaults that they turn off.
+    boolean isCurrent = defaults.kept().isPresent();
     DeployRequest request =
         DeployRequest.of(project.usedSources())
             .withDialect(Optional.of(chosen))
@@ -133,9 +144,12 @@ final class PlanOptions extends ComposeOptions {
             .withCheckout(project.checkout())
             .withSet(orders.isEmpty() ? Optional.empty() : Optional.of(orders))
             .withImagesFrom(imagesFrom)
-            // A leader of 0.6 asks for no consent, and does not know the field.
-            .withShareSecrets(
-                shareSecrets && defaults.kept().isPresent() ? Optional.of(true) : Optional.empty())
+            .withShareSecrets(Optional.of(true).filter(_ -> shareSecrets && isCurrent))
+            .withNoPrune(Optional.of(true).filter(_ -> noPrune && isCurrent))
+            .withHead(
+                isCurrent && serviceToRun.isEmpty()
+                    ? GitCommit.head(new Git(call.caller(), project.directory()), allowOlder)
+                    : Optional.empty())
             .withPrune(prune)
             .withRegistryAuth(logins.map(all -> all.of(registries)))
             .withStrict(strict)

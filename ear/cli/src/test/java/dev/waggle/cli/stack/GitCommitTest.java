@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.cli.Typed;
 import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.local.GitCommit;
+import dev.waggle.model.values.GitHead;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,29 @@ class GitCommitTest {
     assertThat(message("deploy")).isEqualTo(hash + " Open the shop (Anna)");
     user.file("new.conf", "");
     assertThat(message("deploy")).isEqualTo(hash + "-dirty Open the shop (Anna)");
+  }
+
+  private GitHead head(String line) {
+    user.answer("defaults", Session.json(200, "{'Dialect':'compose','Rules':2,'Kept':{}}"));
+    assertThat(user.type(line)).as(user.err).isZero();
+    return user.deploys().getFirst().head().orElseThrow();
+  }
+
+  @Test
+  void ancestry_tells_the_older_commit_and_in_a_shallow_clone_the_time_does() throws Exception {
+    assertThat(user.type("deploy --no-prune")).isZero();
+    assertThat(user.sent("deploy").getFirst()).as("to 0.6").doesNotContain("Head", "NoPrune");
+    GitHead.Commit first = head("deploy").commit();
+    shell("GIT_COMMITTER_DATE='2001-01-01 12:00' git commit -q --allow-empty -m 'Wrong clock'");
+    GitHead second = head("deploy -m mine");
+    assertThat(second.isOlderThan(first)).isFalse();
+
+    shell("git checkout -q HEAD~1");
+    assertThat(head("deploy").isOlderThan(second.commit())).isTrue();
+    assertThat(head("deploy").isOlderThan(first)).isFalse();
+    GitHead.Commit unknown = new GitHead.Commit("f".repeat(40), first.time().plusSeconds(1));
+    assertThat(head("deploy").isOlderThan(unknown)).isTrue();
+    assertThat(head("deploy --allow-older").allowOlder()).isTrue();
   }
 
   @Test

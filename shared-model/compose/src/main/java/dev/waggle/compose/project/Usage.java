@@ -117,6 +117,7 @@ final class Usage {
         List.copyOf(composeFiles),
         supplies.stream().filter(supply -> isRestorable(supply.input(), secretOnly)).toList(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -4,6 +4,7 @@ import dev.waggle.model.meta.ApiNamed;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.values.Assignment;
 import dev.waggle.model.values.Checkout;
+import dev.waggle.model.values.GitHead;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import java.util.Optional;
  * @param set changes of the stack's values that win over the files and variables
  * @param imagesFrom the stack whose images the services get
  * @param shareSecrets the consent to give a new stack the secrets of another
+ * @param noPrune spares the services that have left the files
+ * @param head the commit that the files come from
  */
 @RecordBuilder
 public record DeployRequest(
@@ -48,7 +51,9 @@ public record DeployRequest(
     Optional<Checkout> checkout,
     Optional<List<Assignment>> set,
     Optional<String> imagesFrom,
-    Optional<Boolean> shareSecrets)
+    Optional<Boolean> shareSecrets,
+    Optional<Boolean> noPrune,
+    Optional<GitHead> head)
     implements DeployRequestBuilder.With {
   /**
    * When a tag gets its newest digest. By default always, unless its {@code pull_policy} forbids
@@ -77,6 +82,8 @@ public record DeployRequest(
         Optional.empty(),
         Optional.empty(),
         "",
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

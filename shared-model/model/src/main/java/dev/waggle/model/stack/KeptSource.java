@@ -2,6 +2,7 @@ package dev.waggle.model.stack;
 
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.model.values.GitHead;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,18 +17,21 @@ import java.util.TreeMap;
  * @param names the DNS names of the files' services, deployed or not, by the name of their network.
  *     Empty from older versions
  * @param setByKey the inputs whose values a stack's key had chosen
+ * @param commit the one that the files come from, or were edited from
  */
 public record KeptSource(
     StackSource source,
     List<String> composeFiles,
     List<PayloadOrigin> supplies,
     Optional<Map<String, List<String>>> names,
-    Optional<List<Input>> setByKey) {
+    Optional<List<Input>> setByKey,
+    Optional<GitHead.Commit> commit) {
   public static final KeptSource NONE =
       new KeptSource(
           new StackSource(List.of(), List.of(), List.of(), Optional.empty(), Map.of(), Map.of()),
           List.of(),
           List.of(),
+          Optional.empty(),
           Optional.empty(),
           Optional.empty());
 
@@ -56,14 +60,18 @@ public record KeptSource(
   }
 
   public KeptSource withNames(Optional<Map<String, List<String>>> others) {
-    return new KeptSource(source, composeFiles, supplies, others, setByKey);
+    return new KeptSource(source, composeFiles, supplies, others, setByKey, commit);
   }
 
   public KeptSource withSource(StackSource other) {
-    return new KeptSource(other, composeFiles, supplies, names, setByKey);
+    return new KeptSource(other, composeFiles, supplies, names, setByKey, commit);
   }
 
   public KeptSource withSetByKey(Optional<List<Input>> inputs) {
-    return new KeptSource(source, composeFiles, supplies, names, inputs);
+    return new KeptSource(source, composeFiles, supplies, names, inputs, commit);
+  }
+
+  public KeptSource withCommit(Optional<GitHead.Commit> other) {
+    return new KeptSource(source, composeFiles, supplies, names, setByKey, other);
   }
 }

@@ -10,11 +10,18 @@ import java.util.Optional;
  * @param line counted from 1; 0 if the note is not about a line
  * @param key the path, such as {@code services.web.build}; may be empty
  * @param advice true for a warning that {@code --strict} lets pass
+ * @param doubt true if an image may be outdated: the deploy goes on, and its outcome is unknown
  */
 public record Note(
-    Level level, String file, int line, String key, String text, Optional<Boolean> advice) {
+    Level level,
+    String file,
+    int line,
+    String key,
+    String text,
+    Optional<Boolean> advice,
+    Optional<Boolean> doubt) {
   public Note(Level level, String file, int line, String key, String text) {
-    this(level, file, line, key, text, Optional.empty());
+    this(level, file, line, key, text, Optional.empty(), Optional.empty());
   }
 
   /** An error refuses the deploy. */
@@ -46,7 +53,15 @@ public record Note(
 
   /** For a warning about a result that may well be right. */
   public Note asAdvice() {
-    return new Note(level, file, line, key, text, Optional.of(true));
+    return new Note(level, file, line, key, text, Optional.of(true), doubt);
+  }
+
+  public Note asDoubt() {
+    return new Note(level, file, line, key, text, advice, Optional.of(true));
+  }
+
+  public boolean isDoubt() {
+    return doubt.orElse(false);
   }
 
   public boolean isError() {

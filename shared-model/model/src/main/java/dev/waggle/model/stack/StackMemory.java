@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param dataHistory as it was before the revision or the removal; empty from older versions
  * @param dropped the services that still run, but have left the file; empty in one of 0.5 or older
  *     that no leader has upgraded yet
+ * @param toRemove the services that have left the files, if any. A later deploy removes those that
+ *     this one has spared
  */
 @RecordBuilder
 public record StackMemory(
@@ -24,7 +26,8 @@ public record StackMemory(
     Map<String, String> volumes,
     Map<String, Replacement> replaced,
     Optional<DataHistory> dataHistory,
-    Optional<List<String>> dropped)
+    Optional<List<String>> dropped,
+    Optional<List<String>> toRemove)
     implements StackMemoryBuilder.With {
   /** Docker or an older version has deployed the services as written, without pins. */
   public static final int AS_WRITTEN = 1;
@@ -32,7 +35,14 @@ public record StackMemory(
   public static final int DATA_STAYS = 2;
 
   public static final StackMemory NONE =
-      new StackMemory(AS_WRITTEN, Map.of(), Map.of(), Map.of(), Optional.empty(), Optional.empty());
+      new StackMemory(
+          AS_WRITTEN,
+          Map.of(),
+          Map.of(),
+          Map.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   /** Where tasks get a directory's files from, instead of a bind. */
   public enum Replacement {
@@ -45,6 +55,7 @@ public record StackMemory(
     volumes = Copies.of(volumes);
     replaced = Copies.of(replaced);
     dropped = dropped.map(Copies::of);
+    toRemove = toRemove.map(Copies::of);
   }
 
   public boolean isProtected() {

@@ -17,9 +17,11 @@ import dev.waggle.manager.core.commands.stack.FileRun;
 import dev.waggle.manager.core.commands.stack.ImagePins;
 import dev.waggle.manager.core.commands.stack.ImagesFrom;
 import dev.waggle.manager.core.commands.stack.InterfaceNames;
+import dev.waggle.manager.core.commands.stack.LeftServices;
 import dev.waggle.manager.core.commands.stack.LoopbackPorts;
 import dev.waggle.manager.core.commands.stack.SecondStack;
 import dev.waggle.manager.core.commands.stack.StackCommand;
+import dev.waggle.manager.core.commands.stack.UnappliedSettings;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.commands.stack.desired.SentLogins;
 import dev.waggle.manager.core.commands.stackkey.Evidence;
@@ -41,6 +43,7 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.PayloadSpec;
@@ -220,7 +223,20 @@ public record StackFiles(
 
   /** Queries the registries and nodes, which may take seconds. */
   public DesiredStack desired(HostEngine engine, NodeDisks disks, ImageFiles images) {
-    return new HidingVolumes(stack, images, disks).applyTo(wanted(engine, disks, _ -> true));
+    DesiredStack wanted = wanted(engine, disks, _ -> true);
+    new UnappliedSettings(stack, this::deployedFiles).check(wanted);
+    return new HidingVolumes(stack, images, disks).applyTo(wanted);
+  }
+
+  /** The files of a deploy with {@code --only} may be ahead of what runs. */
+  private Optional<LoadedStack> deployedFiles() {
+    List<StackRevision> withFiles =
+        stack.revisions().stream().filter(one -> one.source().isPresent()).toList();
+    return withFiles.stream()
+        .filter(one -> !one.source().orElseThrow().isPartial())
+        .findFirst()
+        .or(() -> withFiles.stream().findFirst())
+        .map(one -> ValueSources.load(stack, one, new ValueSheet(stack.values())));
   }
 
   public StackCommand command(DesiredStack wanted) {
@@ -232,7 +248,8 @@ public record StackFiles(
             request.message(),
             request.strict(),
             request.useData().orElse(List.of()),
-            Optional.empty()),
+            Optional.empty(),
+            request.head()),
         new LogCodec());
   }
 
@@ -296,6 +313,7 @@ public record StackFiles(
             specs.networks().stream().map(NetworkTranslator::spec).toList(),
             Stream.<PayloadSpec>concat(specs.secrets().stream(), specs.configs().stream()).toList(),
             request.prune(),
+            List.of(),
             dialect,
             Optional.of(
                 new AbsentNames(stack, loaded.kept())
@@ -309,6 +327,7 @@ public record StackFiles(
             loaded.inactive(),
             pins.checkedLogins(found),
             Optional.of(values.update()));
+    wanted = LeftServices.applyTo(stack, wanted, request.noPrune().orElse(false));
     DesiredStack withData =
         new StackData(
                 stack, loaded.binds(), bindSources(), request.directories().isPresent(), disks)
@@ -337,10 +356,7 @@ public record StackFiles(
   /** Returns the warnings that a direct create or update of the service would get. */
   private List<Note> warnings(ServiceSpec spec) {
     Note location = loaded.places().getOrDefault(spec.nameOrEmpty(), Note.warning(""));
-    return Stream.concat(
-            ServiceWarnings.of(spec, spec).stream(),
-            stack.state().serviceNamed(spec.nameOrEmpty()).stream()
-                .flatMap(running -> ServiceWarnings.ofVolumes(running.spec(), spec).stream()))
+    return ServiceWarnings.of(spec, spec).stream()
         .map(text -> location.withMessage(Note.Level.WARNING, text))
         .toList();
   }

@@ -97,6 +97,7 @@ public record ValueChange(
                     one.environment().isEmpty() ? stack.values().environment() : one.environment())
                 .map(environment -> new Checkout(Optional.empty(), List.of(), true, environment)))
         .withResolveImage(Optional.of(DeployRequest.ResolveImage.CHANGED))
+        .withNoPrune(Optional.of(true))
         .withCheck(request.check())
         .withMessage(request.message())
         .withRegistryAuth(request.registryAuth())

@@ -94,7 +94,7 @@ public final class ServiceWarnings {
     return ignored.warnings();
   }
 
-  public static List<String> ofVolumes(ServiceSpec before, ServiceSpec after) {
+  private static List<String> ofVolumes(ServiceSpec before, ServiceSpec after) {
     Map<String, Map<String, String>> old = volumeOptions(before);
     List<String> warnings = new ArrayList<>();
     volumeOptions(after)

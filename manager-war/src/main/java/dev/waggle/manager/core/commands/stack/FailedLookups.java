@@ -15,6 +15,7 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.validation.ImageReference;
 import dev.waggle.protocol.data.DataQuery;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * Decides whether a deploy goes on without an image's digest. A registry's refusal stops it, unless
  * the image exists only on the nodes, its fixed tag was deleted while it runs by digest, or its
- * {@code pull_policy} keeps it.
+ * {@code pull_policy} keeps it. Without an answer it goes on, but a deployed tag may have moved.
  */
 public final class FailedLookups {
   private final ImagePins pins;
@@ -92,7 +93,7 @@ public final class FailedLookups {
   }
 
   /**
-   * Returns the warnings. After a refusal it asks the nodes, which may take seconds.
+   * Returns the warnings. It may ask the nodes, which takes seconds.
    *
    * @throws RejectedException if the nodes would run no image, or perhaps an outdated one
    */
@@ -101,16 +102,25 @@ public final class FailedLookups {
         misses.stream()
             .filter(miss -> miss.isRefusal() && !miss.isDeletedFixedTag() && !miss.isKept())
             .toList();
-    if (!refused.isEmpty()) {
-      Inventory nodes =
-          disks.ask(
-              pins.stack().state().nodes().values(),
-              new DataQuery(List.of(), List.of(), images(refused), List.of()));
-      List<Miss> fatal = refused.stream().filter(miss -> !mayRunFromNodes(miss, nodes)).toList();
-      if (!fatal.isEmpty()) {
-        throw refusal(fatal);
-      }
+    List<Miss> unanswered =
+        misses.stream()
+            .filter(miss -> !miss.isRefusal() && !miss.isKept() && miss.deployed().isPresent())
+            .toList();
+    List<String> asked =
+        images(
+            Stream.concat(refused.stream(), unanswered.stream().filter(miss -> !miss.keepsDigest()))
+                .toList());
+    Inventory nodes =
+        asked.isEmpty()
+            ? Inventory.NONE
+            : disks.ask(
+                pins.stack().state().nodes().values(),
+                new DataQuery(List.of(), List.of(), asked, List.of()));
+    List<Miss> fatal = refused.stream().filter(miss -> !mayRunFromNodes(miss, nodes)).toList();
+    if (!fatal.isEmpty()) {
+      throw refusal(fatal);
     }
+    List<Miss> unknown = unanswered.stream().filter(miss -> mayBeOutdated(miss, nodes)).toList();
     return misses.stream()
         .filter(miss -> !ImageReference.hasDigest(miss.image()))
         .collect(
@@ -120,7 +130,8 @@ public final class FailedLookups {
                 Collectors.toList()))
         .values()
         .stream()
-        .map(FailedLookups::warning)
+        .map(alike ->
+            Collections.disjoint(alike, unknown) ? warning(alike) : warning(alike).asDoubt())
         .toList();
   }
 

@@ -60,7 +60,7 @@ public final class LoopbackPorts {
 
   private static boolean isLeftOver(DesiredStack wanted, String name) {
     return wanted.inactive().contains(name)
-        || (!wanted.prune()
+        || (!wanted.removes(name)
             && wanted.services().stream().noneMatch(spec -> spec.nameOrEmpty().equals(name)));
   }
 

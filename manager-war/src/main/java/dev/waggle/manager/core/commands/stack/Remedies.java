@@ -17,13 +17,12 @@ final class Remedies {
   static String ofService(Stack stack, DesiredStack wanted, ServiceSpec spec, Rejection refusal) {
     ClusterState state = stack.state();
     Optional<Rejection> given = Optional.of(refusal);
-    if (!wanted.prune()
-        && stack.services().stream()
-            .filter(other ->
-                wanted.services().stream().noneMatch(one -> one.nameOrEmpty().equals(other.name())))
-            .anyMatch(
-                other -> given.equals(PublishedPorts.conflicts(spec.portsOrEmpty(), other)))) {
-      return "That service is no longer in the file, as after a rename: add --prune to remove it";
+    if (stack.services().stream()
+        .filter(other -> !wanted.removes(other.name()))
+        .filter(other ->
+            wanted.services().stream().noneMatch(one -> one.nameOrEmpty().equals(other.name())))
+        .anyMatch(other -> given.equals(PublishedPorts.conflicts(spec.portsOrEmpty(), other)))) {
+      return "That service is no longer in the file, as after a rename: add --prune, without --no-prune, to remove it";
     }
     if (given.equals(
         PublishedPorts.conflict(state, spec, state.serviceNamed(spec.nameOrEmpty())))) {

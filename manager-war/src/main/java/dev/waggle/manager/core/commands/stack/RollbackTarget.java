@@ -121,6 +121,7 @@ public final class RollbackTarget {
             .toList(),
         payloads,
         true,
+        List.of(),
         target.summary().dialect(),
         target.source(),
         Map.of(),

@@ -58,7 +58,7 @@ record ServicesWriter(
     DesiredStack wanted,
     List<Change> changes,
     List<Note> notes) {
-  /** Removes services that left the Compose file, if pruning. Returns the others that stay. */
+  /** Removes the services that are not wanted any more. Returns the others that stay. */
   List<String> prune() {
     List<String> leftOver = new ArrayList<>();
     Set<String> wantedNames =
@@ -76,7 +76,7 @@ record ServicesWriter(
                         ? " was not deployed by that revision"
                         : " has no active profile, or --only leaves it out")
                     + ", and stays as it is"));
-      } else if (wanted.prune() && runningJobTask(other).isPresent()) {
+      } else if (wanted.removes(other.name()) && runningJobTask(other).isPresent()) {
         // It may be a database migration, which must not stop half-way.
         draft.put(PolicyRules.closeRun(draft, other, context));
         leftOver.add(other.name());
@@ -84,7 +84,7 @@ record ServicesWriter(
             Note.warning(
                 "job %s is running, and stays to finish: remove it afterwards with --prune or \"docker service rm\""
                     .formatted(other.name())));
-      } else if (wanted.prune()) {
+      } else if (wanted.removes(other.name())) {
         remove(other);
       } else {
         leftOver.add(other.name());

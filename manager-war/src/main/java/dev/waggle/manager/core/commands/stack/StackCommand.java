@@ -25,6 +25,7 @@ import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.values.GitHead;
 import dev.waggle.model.values.ValueRecord;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
       String message,
       boolean strict,
       List<String> useData,
-      Optional<Long> failed) {}
+      Optional<Long> failed,
+      Optional<GitHead> head) {}
 
   private final String name;
   private final Function<ClusterState, DesiredStack> wanted;
@@ -130,7 +132,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
             request.message(),
             false,
             request.useData().orElse(List.of()),
-            request.revision().isEmpty() ? request.from() : Optional.empty()),
+            request.revision().isEmpty() ? request.from() : Optional.empty(),
+            Optional.empty()),
         codec);
   }
 
@@ -184,6 +187,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
     next.values().ifPresent(values -> values.requireCurrent(draft.state()));
     Stack before = new FirstProtection(stored, next).apply(draft, context);
     StackWriter.Written written = StackWriter.write(draft, context, before, next);
+    OlderCommit commits = new OlderCommit(before, options.head());
+    commits.check(next, written.changes());
     Optional<Long> target = next.target().map(StackRevision::number);
     String check =
         checkPrefix
@@ -221,7 +226,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
     long revision =
         new Revisions(draft, context, codec, before)
             .store(
-                next.withMemory(consent.memory()),
+                next.withMemory(consent.memory())
+                    .withSource(commits.toStore(next, context.wallClock())),
                 written,
                 check,
                 Printable.cut(Printable.line(options.message()), MAX_MESSAGE_LENGTH));

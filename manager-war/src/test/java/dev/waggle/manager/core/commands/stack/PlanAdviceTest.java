@@ -43,6 +43,7 @@ class PlanAdviceTest {
 
   @Test
   void a_renamed_service_is_told_how_to_get_its_port() {
+    shop.noPrune = true;
     String ingress = "{\"Name\":\"ingress\",\"Ingress\":true}";
     shop.world.submit(
         NetworkCommands.create(EngineJson.api().fromJson(ingress, NetworkSpec.class)));

@@ -94,6 +94,9 @@ public final class Shop {
   /** Whether a deploy adds no labels, as with Docker or an old version. */
   public boolean isUnprotected;
 
+  /** Whether each request has {@code --no-prune}. */
+  public boolean noPrune;
+
   public final Map<String, String> files =
       new TreeMap<>(Map.of("key.txt", "first-key", ".env", "TOKEN=first-token"));
 
@@ -184,7 +187,8 @@ public final class Shop {
   public DeployRequest request(String yaml) {
     Map<String, Payload> sent = new TreeMap<>(Map.of("compose.yaml", bytes(yaml)));
     files.forEach((path, text) -> sent.put(path, bytes(text)));
-    return DeployRequest.of(KeptSource.NONE.source().withFiles(sent));
+    return DeployRequest.of(KeptSource.NONE.source().withFiles(sent))
+        .withNoPrune(Optional.of(true).filter(_ -> noPrune));
   }
 
   public static Payload bytes(String text) {

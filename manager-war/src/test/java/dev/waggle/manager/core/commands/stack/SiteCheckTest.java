@@ -265,6 +265,7 @@ class SiteCheckTest extends SiteDeploys {
 
   @Test
   void a_left_over_service_fails_no_deploy() {
+    shop.noPrune = true;
     deploy(WIKI + "networks: {web: {external: true}}", http(200));
     fixed.put("wiki.test", http(200));
     assertThat(deploy(DECLARED.replace("services:\n", WIKI), http(502))).isEqualTo(Outcome.FAILED);

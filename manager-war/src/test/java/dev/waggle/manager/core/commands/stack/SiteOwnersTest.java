@@ -224,12 +224,14 @@ class SiteOwnersTest {
 
   @Test
   void a_renamed_service_does_not_leave_its_old_version_answering() {
+    shop.noPrune = true;
     setUpHttps();
     deploy("shop", LINE);
     String renamed = LINE.replace("  web:", "  app:");
     assertRefused("shop", renamed, "shop_web", "--prune");
 
-    shop.deploy(shop.request(renamed).withPrune(true));
+    shop.noPrune = false;
+    shop.deploy(renamed);
     assertThat(shop.stack().services()).extracting(Service::name).containsExactly("shop_app");
   }
 

@@ -137,9 +137,10 @@ class StackDeployTest {
   }
 
   @Test
-  void a_service_that_left_the_file_stays_unless_pruned() {
+  void a_spared_service_is_a_warning_and_is_not_awaited() {
     shop.rollOut(FILE);
-    DeployRequest less = shop.request("services: {db: {image: 'db:1'}}");
+    DeployRequest less =
+        shop.request("services: {db: {image: 'db:1'}}").withNoPrune(Optional.of(true));
 
     assertThatThrownBy(() -> shop.deploy(less.withStrict(true))).hasMessageContaining("--strict");
     assertThat(shop.deploy(less).answer(Optional.empty()).notes())
@@ -193,10 +194,10 @@ class StackDeployTest {
   }
 
   @Test
-  void a_changed_network_is_a_warning_and_a_changed_mode_is_refused() {
+  void a_harmless_change_of_a_network_is_a_warning_and_a_changed_mode_is_refused() {
     shop.rollOut(FILE);
 
-    assertThat(shop.plan(FILE + "networks: {default: {internal: true}}").notes())
+    assertThat(shop.plan(FILE + "networks: {default: {labels: {a: b}}}").notes())
         .singleElement()
         .asString()
         .contains("shop_default keeps its settings");
@@ -284,6 +285,7 @@ class StackDeployTest {
 
   @Test
   void the_export_of_one_service_plans_no_change() {
+    shop.noPrune = true;
     shop.rollOut(FILE);
     String yaml = StackFiles.export(world.state(), world.stored("shop_web"), false);
     assertThat(yaml).contains("  web:").doesNotContain("  db:", "#   ");
@@ -416,13 +418,15 @@ class StackDeployTest {
 
   @Test
   void a_renamed_service_gets_its_loopback_port_when_the_old_one_is_pruned() {
+    shop.noPrune = true;
     String file = loopbackFile(true);
     shop.deploy(file);
     String renamed = file.replace("{db:", "{sql:");
 
     assertThat(shop.deploy(renamed).notes())
         .anyMatch(note -> note.text().contains("service shop_db has that number"));
-    shop.deploy(shop.request(renamed).withPrune(true));
+    shop.noPrune = false;
+    shop.deploy(renamed);
     assertThat(world.stored("shop_sql").spec().hasLoopbackPort()).isTrue();
     assertThat(shop.plan(renamed).changes()).isEmpty();
   }

@@ -115,6 +115,7 @@ class StackDuplicatesTest {
 
   @Test
   void a_built_service_is_the_duplicate_of_its_former_name() {
+    shop.noPrune = true;
     deploy("live", DB);
     String renamed = DB.replaceFirst("db", "postgres");
     assertThatThrownBy(() -> deploy("live", renamed)).hasMessageContainingAll("live_db", "--prune");

@@ -115,18 +115,12 @@ class StackEncryptionTest {
     assertThat(shop.plan(file).notes()).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "false | {driver_opts: {encrypted: ''}}",
-        "true | {labels: {dev.waggle.encrypt: 'off'}}"
-      })
-  void a_file_that_asks_for_the_opposite_is_told_that_the_network_stays(boolean on, String asked) {
-    encrypt(on);
+  @Test
+  void a_file_that_opts_out_later_is_told_that_the_network_stays() {
+    encrypt(true);
     shop.rollOut(FILE);
 
-    assertThat(shop.plan(withNetwork(asked)).notes())
+    assertThat(shop.plan(withNetwork("{labels: {dev.waggle.encrypt: 'off'}}")).notes())
         .singleElement()
         .asString()
         .contains("shop_default keeps its settings");

@@ -477,6 +477,8 @@ class KeyRuleTest {
     String onlyDb = "services: {db: {image: 'db:1', volumes: ['rows:/db']}}\nvolumes: {rows: {}}";
 
     assertThat(key.deploy(key.request(onlyDb).withPrune(true))).contains("cannot remove a service");
+    assertThat(key.deploy(key.request(onlyDb)))
+        .contains("cannot remove a service", "An administrator");
     assertThat(key.deploy(key.request(FILE).withDialect(Optional.of(Dialect.DOCKER))))
         .contains("--dialect");
   }

@@ -24,7 +24,8 @@ import java.util.function.Supplier;
  * The desired state of a stack after a deploy or rollback.
  *
  * @param services with pinned images; networks by name, secrets and configs by name or id
- * @param prune whether the stack's other services are removed
+ * @param prune whether all other services of the stack are removed
+ * @param removed the services that are removed in any case
  * @param places where the file defines each service
  * @param target the revision that a rollback returns to
  * @param inactive the services that have no active profile, or that a rollback spares. They stay as
@@ -38,6 +39,7 @@ public record DesiredStack(
     List<NetworkSpec> networks,
     List<PayloadSpec> payloads,
     boolean prune,
+    List<String> removed,
     Dialect dialect,
     Optional<KeptSource> source,
     Map<String, Note> places,
@@ -49,6 +51,11 @@ public record DesiredStack(
     SentLogins logins,
     Optional<ValueUpdate> values)
     implements DesiredStackBuilder.With {
+  /** For a service of the stack that is neither wanted nor inactive. */
+  public boolean removes(String service) {
+    return prune || removed.contains(service);
+  }
+
   @Override
   public String toString() {
     return "DesiredStack" + services.stream().map(ServiceSpec::nameOrEmpty).toList();

@@ -118,6 +118,7 @@ class OldDataTest extends MovedProject {
 
   @Test
   void going_back_makes_the_other_data_old_although_its_service_still_runs() {
+    shop.noPrune = true;
     release(SINGLE, MOVED);
     DeployRequest back =
         consenting(SINGLE, "shop_data").withCheck(Optional.of(shop.plan(SINGLE).check()));
@@ -367,6 +368,7 @@ class OldDataTest extends MovedProject {
 
   @Test
   void two_files_of_one_stack_stay_deployable_with_an_empty_plan() {
+    shop.noPrune = true;
     release(SINGLE, file(WIKI));
     forget();
 
@@ -396,6 +398,7 @@ class OldDataTest extends MovedProject {
 
   @Test
   void a_move_that_is_given_up_before_the_application_has_moved_needs_no_consent() {
+    shop.noPrune = true;
     release(SINGLE);
     release(without(file(DB18, WEB18), "web"));
 
@@ -407,6 +410,7 @@ class OldDataTest extends MovedProject {
   @ParameterizedTest
   @CsvSource({"db:18,/other", "fork,/db", "fork,/db/18"})
   void a_move_without_depends_on_shows_by_the_image_or_the_target(String image, String target) {
+    shop.noPrune = true;
     String first = file(DB, "web: {image: web, environment: {HOST: db}}");
     release(
         first,

@@ -239,6 +239,7 @@ class StackVolumesTest extends MovedProject {
 
   @Test
   void a_renamed_database_is_no_second_writer() {
+    shop.noPrune = true;
     deploy(DB);
     assertThatThrownBy(() -> deploy(DB.replaceFirst("db", "postgres")))
         .hasMessageContainingAll("shop_db runs the same image", "--prune");
