@@ -119,7 +119,7 @@ class DataIT {
 
     box.run(SHOP + "docker-compose stop");
     assertThat(manager.run(SHOP + DEPLOY))
-        .contains("shop_data", "/srv/shop/uploads", boxName, "pinned-overlap");
+        .contains("shop_data", "/srv/shop/uploads", boxName, "in spite of start-first");
     box.run(SHOP + "docker-compose down");
     checkWithBackup("the move");
   }

@@ -39,6 +39,15 @@ public record DataPolicy(ServiceSpec spec, Policies policies) {
     return !ignoresPins() && policies.volumeRules().keepsAnonymous().orElse(byDefault);
   }
 
+  /** The most tasks that may serve at once. A job is no server. */
+  public long maxTasks() {
+    if (!spec.isReplicated()) {
+      return spec.isJob() ? 0 : Long.MAX_VALUE;
+    }
+    long replicas = Stopped.replicas(spec);
+    return replicas == 0 ? 0 : policies.autoscale().map(Autoscale::max).orElse(replicas);
+  }
+
   public boolean pinsAnonymous() {
     return followsPins() && keepsAnonymous(false) && !policies.volumeRules().sharesAnonymous();
   }

@@ -2,6 +2,8 @@ package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.data.TaskData;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Stopped;
@@ -29,13 +31,16 @@ record RestartNotes(Stack before, Stack after) {
     return notes;
   }
 
-  /** With start-first a task serves all the time, but a pin makes the update stop-first. */
+  /** With start-first a task serves all the time, but data may make the update stop-first. */
   private boolean isInterrupted(Service service) {
     return keepsRunning(service)
         && !TaskStaleness.isSameButForPlacement(
             before.service(service.name()).orElseThrow(), service)
         && (service.spec().updateOrDefault().orderOrDefault() != UpdateOrder.START_FIRST
-            || service.policies().pinned());
+            || before.state().tasksOf(service.id()).stream()
+                .anyMatch(task ->
+                    DesiredState.isWanted(task)
+                        && new TaskData(after.state(), task).isSoleWriter()));
   }
 
   private boolean keepsRunning(Service service) {

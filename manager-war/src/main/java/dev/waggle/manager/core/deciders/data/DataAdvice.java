@@ -2,6 +2,7 @@ package dev.waggle.manager.core.deciders.data;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.DataWriters;
 import dev.waggle.manager.core.state.data.NewerCopy;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
@@ -12,11 +13,13 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.DatabaseServer;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -42,7 +45,11 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
 
   /** Returns warnings about settings that may not do what the spec's author expects. */
   public List<String> specWarnings() {
-    return Stream.of(orderWarning(), startFirstWarning(), writersWarning(), unpinnedWarning())
+    return Stream.of(
+            orderWarning(),
+            startFirstWarning(),
+            DatabaseServer.secondServer(service.spec(), false).or(this::writersWarning),
+            unpinnedWarning())
         .flatMap(Optional::stream)
         .toList();
   }
@@ -87,31 +94,39 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
 
   private Optional<String> orderWarning() {
     return pinningData().stream()
-        .filter(LocalData::writable)
+        .filter(data ->
+            data.writable() && (isDatabase() || !DataWriters.mayOverlap(state, service, data)))
         .findFirst()
         .flatMap(data -> orderWarning(data.kindAndName()));
   }
 
+  private boolean isDatabase() {
+    TaskSpec task = service.spec().taskTemplateOrEmpty();
+    return DataWriters.isDatabase(state, service, task) || DatabaseServer.hasImage(task);
+  }
+
   /** Returns a warning if this pinned, writable data overrides the start-first order. */
   public Optional<String> orderWarning(String data) {
-    boolean startsFirst =
-        Stream.of(service.spec().updateOrDefault(), service.spec().rollbackOrDefault())
-            .anyMatch(config -> config.orderOrDefault() == UpdateOrder.START_FIRST);
-    if (!startsFirst
+    if (!DataWriters.startsFirst(service.spec())
         || !service.spec().isReplicated()
-        || service.policies().volumeRules().overlap()) {
+        || (service.policies().volumeRules().overlap() && !isDatabase())) {
       return Optional.empty();
     }
+    String text =
+        "it updates stop-first in spite of start-first, so that %s has one writer".formatted(data);
     return Optional.of(
-        "it updates stop-first in spite of start-first, so that %s has one writer. The label %s=%s allows the overlap"
-            .formatted(data, Label.VOLUMES.key(), VolumeRules.OVERLAP));
+        isDatabase()
+            ? text
+            : "%s. The label %s=%s allows the overlap"
+                .formatted(text, Label.VOLUMES.key(), VolumeRules.OVERLAP));
   }
 
   private Optional<String> startFirstWarning() {
     boolean overlaps =
         service.dataPolicy().followsPins()
             && service.spec().updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
-            && pinningData().isEmpty();
+            && pinningData().isEmpty()
+            && !DataWriters.isDatabase(state, service, service.spec().taskTemplateOrEmpty());
     return DataClaims.mounted(service.spec(), 1).stream()
         .filter(data -> overlaps && data.writable())
         .findFirst()
@@ -123,10 +138,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   private Optional<String> writersWarning() {
     boolean autoscaled = service.policies().autoscale().isPresent();
     return pins.pinnedData(service, 1).stream()
-        .filter(data ->
-            data.writable()
-                && (!service.spec().isSingle() || autoscaled)
-                && !service.policies().volumeRules().overlap())
+        .filter(data -> data.writable() && (!service.spec().isSingle() || autoscaled))
         .filter(pins.pinnedData(service, 2)::contains)
         .findFirst()
         .map(data ->

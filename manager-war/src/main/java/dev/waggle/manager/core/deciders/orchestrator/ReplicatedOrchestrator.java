@@ -14,6 +14,7 @@ import dev.waggle.manager.core.state.slot.TaskSlot;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.DatabaseServer;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
@@ -97,12 +98,17 @@ public final class ReplicatedOrchestrator implements Decider {
 
   /**
    * A stalled update fills slots with the old release. If that was one server on pinned data, the
-   * new spec's further replicas wait: they would be further servers on the same files.
+   * new spec's further replicas wait: they would be further servers on the same files. So would
+   * those that 0.6 has stored for a database.
    */
   private static long allowedReplicas(ClusterState state, Service service, Service release) {
     long wanted = service.spec().replicas();
-    return release.spec().replicas() < wanted && VolumePins.of(state).isSingleWriter(release)
-        ? 1
+    boolean isDatabase =
+        release.policies().pinned()
+            && DatabaseServer.secondServer(release.spec().withReplicas(wanted), false).isPresent();
+    return isDatabase
+            || (release.spec().replicas() < wanted && VolumePins.of(state).isSingleWriter(release))
+        ? Math.min(wanted, 1)
         : wanted;
   }
 

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.manager.core.state.slot.Unavailability;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.MountKind;
 import dev.waggle.model.spec.volume.Mount;
@@ -145,6 +146,12 @@ final class Warnings {
           .trouble()
           .ifPresent(text -> all.add("Service " + name + ": " + text + "."));
     }
+    if (effect.runningAfter() > Math.max(1, effect.runningBefore()) && last.nodes().size() > 1) {
+      last.services()
+          .get(service.id())
+          .flatMap(grown -> oneNodeWarning(pins, grown))
+          .ifPresent(all::add);
+    }
     if (hasLocalData(last, service) && effect.moves().stream().anyMatch(Moves::changeNode)) {
       all.add(
           "Tasks of "
@@ -157,6 +164,20 @@ final class Warnings {
               + name
               + " are starting or stopping already. The plan counts only what it adds to that.");
     }
+  }
+
+  /** Whoever adds replicas may expect them to outlive a machine. */
+  private static Optional<String> oneNodeWarning(VolumePins pins, Service service) {
+    return pins.pinnedData(service, 1).stream()
+        .filter(data -> service.spec().isReplicated() && pins.pinnedData(service, 2).contains(data))
+        .findFirst()
+        .map(data ->
+            "All %d replicas of %s run on %s, because of %s. To spread them, see Uploads in guides/data.md."
+                .formatted(
+                    service.spec().replicas(),
+                    service.name(),
+                    pins.holder(data).map(Node::displayName).orElse("one node"),
+                    data.kindAndName()));
   }
 
   static boolean hasLocalData(ClusterState state, Service service) {

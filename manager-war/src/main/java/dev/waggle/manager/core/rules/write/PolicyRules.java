@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.rules.write;
 
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.data.DataWriters;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskTransitions;
 import dev.waggle.manager.core.state.decision.Verdict;
@@ -92,6 +94,24 @@ public final class PolicyRules {
               ? next.withPolicyState(policy -> policy.withPolicies(pinned))
               : next;
     };
+  }
+
+  /** Refuses a second database server on the same files. */
+  static Verdict<Service> oneServer(SpecWrite write, Service next) {
+    boolean isChecked =
+        switch (write.cause()) {
+          case CREATE, UPDATE, ADJUST -> DataWriters.isGuarded(write.draft().state(), next);
+          // Without a pin, the old replicas return to their own copies.
+          case ROLLBACK, STACK_ROLLBACK -> next.policies().pinned();
+          // What these write has passed before, and the orchestrator starts no second server.
+          case REPLACE_SECRET, AUTOSCALE, STOP_OR_START, AUTO_ROLLBACK -> false;
+        };
+    Optional<ServiceSpec> before =
+        write.draft().base().services().get(next.id()).map(Service::spec);
+    return DataWriters.furtherServer(before, next.spec(), false)
+        .filter(_ -> isChecked)
+        .map(why -> Verdict.<Service>refused(Rejection.badParameter(why)))
+        .orElseGet(() -> Verdict.accepted(next));
   }
 
   private static boolean restoresPin(SpecWrite write) {

@@ -48,6 +48,7 @@ public record SpecWrite(
           change(SpecRules::specVersion),
           change(PolicyRules::keepRoundState),
           change(PolicyRules::keepPin),
+          PolicyRules::oneServer,
           change(ReleaseRules::lastGood),
           change(ReleaseRules::scaling),
           SpecRules::rollbackConflicts,

@@ -9,6 +9,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.Release;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.DataPolicy;
+import dev.waggle.model.policy.DatabaseServer;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.MountKind;
@@ -88,14 +89,25 @@ public record TaskData(ClusterState state, Task task) {
 
   /** Whether the slot's next task must wait for this one to end, even with start-first. */
   public boolean isSoleWriter() {
+    Optional<Service> service = service();
+    if (service
+        .filter(own -> DataWriters.isDatabase(state, own, state.templateOf(task)))
+        .isPresent()) {
+      return true;
+    }
     DataPolicy policy = dataPolicy();
-    if (policies().volumeRules().overlap() || policy.ignoresPins()) {
+    boolean allowsOverlap =
+        policies().volumeRules().overlap() && !DatabaseServer.hasImage(state.templateOf(task));
+    if (allowsOverlap || policy.ignoresPins()) {
       return false;
     }
     // Until the task runs, its node may not have reported the image's volumes.
     return (policy.keepsAnonymous(false) && task.state().isBefore(TaskState.RUNNING))
         || (policy.keepsAnonymous(true) && !keptVolumes().isEmpty())
-        || pinnedHere().anyMatch(LocalData::writable);
+        || pinnedHere()
+            .filter(LocalData::writable)
+            .anyMatch(data ->
+                service.stream().noneMatch(own -> DataWriters.mayOverlap(state, own, data)));
   }
 
   private Stream<LocalData> pinnedHere() {

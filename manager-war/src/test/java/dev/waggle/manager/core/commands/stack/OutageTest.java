@@ -188,7 +188,7 @@ class OutageTest {
         """
         services:
           pinned: {image: a, volumes: ['one:/data']}
-          loose: {image: b, volumes: ['two:/data'], deploy: {replicas: 3}}
+          loose: {image: b, volumes: ['two:/data'], deploy: {replicas: 3, placement: {max_replicas_per_node: 2}}}
           cache:
             image: c
             volumes: ['three:/data']

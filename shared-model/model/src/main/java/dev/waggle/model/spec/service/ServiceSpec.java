@@ -5,6 +5,7 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.PublishMode;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,13 @@ public record ServiceSpec(
 
   public ServiceMode modeOrDefault() {
     return mode.orElse(ServiceMode.Replicated.ONE);
+  }
+
+  /** Whether a port in host mode lets a node run only one of its tasks. */
+  public boolean hasFixedHostPort() {
+    return portsOrEmpty().stream()
+        .anyMatch(port ->
+            port.publishModeOrDefault() == PublishMode.HOST && port.publishedPortOrZero() != 0);
   }
 
   public boolean isReplicated() {

@@ -7,13 +7,13 @@ import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.DataPolicy;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
-import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.service.Placement;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Adds the labels that pin a service to the node with its data. A pinned service stays pinned. */
 final class DataLabels {
@@ -166,15 +167,13 @@ final class DataLabels {
   }
 
   /**
-   * Whether the data pins all replicas: it is per slot, pinned, filled, or used by another service.
+   * Whether the data pins all replicas: it is one volume, per slot, pinned, or used by another
+   * service.
    */
   private boolean pinsAllReplicas(ServiceSpec spec, LocalData data) {
     boolean runsUnpinned =
         deployedUser(spec, data).filter(running -> !running.policies().pinned()).isPresent();
-    if (deployedUser(spec, data).isEmpty()
-        && DataClaims.mounted(spec, 1).contains(data)
-        && (data.writable() || !data.isBind())
-        && mayStayWithOnlyCopy(spec, data)) {
+    if (DataClaims.mounted(spec, 1).contains(data) && isOneVolume(spec, data)) {
       return true;
     }
     boolean shared =
@@ -189,20 +188,55 @@ final class DataLabels {
         : !data.isBind() && !runsUnpinned && (shared || pins.isPinned(data));
   }
 
-  /**
-   * Whether one node has the data, as after Compose, and no placement rule spreads the replicas.
-   */
-  private boolean mayStayWithOnlyCopy(ServiceSpec spec, LocalData data) {
+  /** Whether all replicas get the same copy, as under Compose. Copies that exist stay in use. */
+  private boolean isOneVolume(ServiceSpec spec, LocalData data) {
+    Set<NodeId> filled = dataScan.of(stack.state(), data).filled().keySet();
+    if (asksForCopies(spec) || filled.size() > 1 || keepsCopies(spec)) {
+      return false;
+    }
+    return data.writable()
+        ? DataClaims.mounted(spec, 2).contains(data)
+        : (!data.isBind()
+            && filled.stream()
+                .flatMap(node -> stack.state().nodes().get(node).stream())
+                .anyMatch(DataGroup.allowedFor(List.of(spec))));
+  }
+
+  private static boolean asksForCopies(ServiceSpec spec) {
     Placement placement = spec.taskTemplateOrEmpty().placementOrDefault();
     long limit = placement.maxReplicasOrZero();
-    Set<NodeId> filled = dataScan.of(stack.state(), data).filled().keySet();
-    return filled.size() == 1
-        && stack.state().nodes().get(filled.iterator().next()).stream()
-            .allMatch(DataGroup.allowedFor(List.of(spec)))
-        && placement.preferencesOrEmpty().isEmpty()
-        && (limit == 0 || limit >= spec.replicas())
-        && spec.portsOrEmpty().stream()
-            .noneMatch(port ->
-                port.publishModeOrDefault() == PublishMode.HOST && port.publishedPortOrZero() != 0);
+    return !placement.preferencesOrEmpty().isEmpty()
+        || (limit > 0 && limit < DataPolicy.of(spec).maxTasks())
+        || spec.hasFixedHostPort();
+  }
+
+  /**
+   * Whether the service runs unpinned on data that may be on several nodes. On one node it gets its
+   * pin with the next image or count, so that an unchanged file has an empty plan.
+   */
+  private boolean keepsCopies(ServiceSpec spec) {
+    Service old = stack.service(spec.nameOrEmpty()).orElse(null);
+    List<DataCopies> copies =
+        DataClaims.mounted(spec, 1).stream()
+            .filter(
+                data -> (data.writable() || !data.isBind()) && deployedUser(spec, data).isPresent())
+            .map(data -> dataScan.of(stack.state(), data))
+            .filter(all -> !all.shared())
+            .toList();
+    if (old == null || old.policies().pinned() || copies.isEmpty()) {
+      return false;
+    }
+    Stream<NodeId> nodes =
+        Stream.concat(
+            stack.state().tasksOf(old.id()).stream()
+                .flatMap(task -> VolumePins.boundTo(stack.state(), task).stream())
+                .map(Node::id),
+            copies.stream()
+                .flatMap(all ->
+                    Stream.concat(all.filled().keySet().stream(), all.silent().keySet().stream())));
+    return nodes.distinct().count() > 1
+        || (stack.memory().isProtected()
+            && old.spec().imageOrEmpty().startsWith(spec.imageOrEmpty())
+            && old.dataPolicy().maxTasks() == DataPolicy.of(spec).maxTasks());
   }
 }

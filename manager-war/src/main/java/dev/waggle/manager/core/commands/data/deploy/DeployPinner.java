@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
+import dev.waggle.manager.core.commands.data.DataScan;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.data.Location;
@@ -13,6 +14,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.DataGroup;
 import dev.waggle.manager.core.state.data.DataOwners;
+import dev.waggle.manager.core.state.data.DataWriters;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.Verdict;
@@ -22,6 +24,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.DataHint;
+import dev.waggle.model.policy.DatabaseServer;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.WriterIdentity;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -93,6 +96,7 @@ public record DeployPinner(
       if (changed.contains(service.name()) && service.spec().replicas() > 0) {
         refuseDuplicate(pins, owners, file, service);
       }
+      refuseSecondServer(service);
     }
     return obstacles;
   }
@@ -136,6 +140,19 @@ public record DeployPinner(
               + DataAdvice.PER_NODE);
     }
     location.store(draft, context.wallClock(), pins);
+  }
+
+  /** Only a deploy knows whether the nodes share a local volume or path. */
+  private void refuseSecondServer(Service service) {
+    DataScan scan = wanted.dataScan();
+    boolean nodesShare =
+        DatabaseServer.files(service.spec().taskTemplateOrEmpty())
+            .flatMap(mount -> LocalData.of(service.name(), mount, 1))
+            .filter(data -> scan.covers(data) && scan.of(draft.state(), data).shared())
+            .isPresent();
+    DataWriters.furtherServer(
+            before.service(service.name()).map(Service::spec), service.spec(), nodesShare)
+        .ifPresent(why -> refuse(service, why));
   }
 
   /** Refuses a service that would begin to write what its duplicate owns. */

@@ -86,12 +86,12 @@ class ChangedDataTest extends MovedProject {
   }
 
   @Test
-  void a_new_autoscaled_service_spreads_unless_it_shares_its_volume() {
+  void a_new_autoscaled_service_stays_with_its_volume() {
     deploy(
         AUTOSCALED,
         AUTOSCALED.replace("db", "web").replace("data:", "media:"),
         "backup: {image: b, volumes: ['media:/m']}");
-    assertThat(nodesOf("db")).containsExactly("n1", "n2", "n3");
+    assertThat(nodesOf("db")).containsExactly("n1", "n1", "n1");
     assertThat(nodesOf("web")).hasSize(3).containsOnly(nodesOf("backup").getFirst());
   }
 

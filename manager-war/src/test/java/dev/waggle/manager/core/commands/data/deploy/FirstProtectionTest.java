@@ -120,6 +120,15 @@ class FirstProtectionTest extends MovedProject {
   }
 
   @Test
+  void replicas_on_one_node_are_pinned_there() {
+    String web =
+        "web: {image: w, volumes: ['data:/d'], deploy: {replicas: 2, placement: {constraints: [node.hostname==n2]}}}";
+    start(true, web);
+    assertNothingRestarts(web);
+    assertThat(pins("n2")).containsExactly("shop_data");
+  }
+
+  @Test
   void copies_on_several_nodes_stay_in_use() {
     String[] services = {
       "db: {image: 'db:1', volumes: ['data:/db', '/srv/own:/own']}",

@@ -169,7 +169,11 @@ class StackBindsTest extends MovedProject {
 
   @Test
   void replicas_with_a_directory_each_are_told_its_path() {
-    assertThat(deploy("db: {image: d, scale: 2, volumes: [./x:/x]}").notes().toString())
+    assertThat(
+            deploy(
+                    "db: {image: d, scale: 2, volumes: [./x:/x], deploy: {placement: {max_replicas_per_node: 1}}}")
+                .notes()
+                .toString())
         .contains("each node has its own /srv/shop/x", ":ro");
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.data.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.model.policy.AnonymousVolumes;
@@ -39,7 +40,6 @@ class StackPlacementTest extends MovedProject {
       strings = {
         "deploy: {placement: {max_replicas_per_node: 1}}",
         "deploy: {placement: {preferences: [{spread: node.labels.zone}]}}",
-        "deploy: {placement: {constraints: [node.hostname!=n2]}}",
         "deploy: {labels: [dev.waggle.volumes=per-node]}",
         "ports: [{target: 80, published: 80, mode: host}]"
       })
@@ -51,10 +51,11 @@ class StackPlacementTest extends MovedProject {
   }
 
   @Test
-  void replicas_that_run_on_their_own_copies_go_on() {
-    deploy(WEB);
+  void a_constraint_does_not_start_replicas_without_their_volume() {
     disks.fill("shop_media", "n2");
-    assertThat(deploy(WEB).changes()).isEmpty();
+    assertThatThrownBy(() ->
+            deploy(WEB.replace("}", ", deploy: {placement: {constraints: [node.hostname!=n2]}}}")))
+        .hasMessageContaining("is on n2, which the placement constraints exclude");
   }
 
   @ParameterizedTest

@@ -129,10 +129,10 @@ class StackVolumesTest extends MovedProject {
   }
 
   @Test
-  void replicas_spread_unless_another_service_shares_their_volume() {
+  void replicas_that_ask_for_copies_spread_unless_another_service_shares_their_volume() {
     deploy(
         DB,
-        "web: {image: w, volumes: ['media:/m'], scale: 3}",
+        "web: {image: w, volumes: ['media:/m'], scale: 3, deploy: {placement: {max_replicas_per_node: 1}}}",
         "app: {image: a, volumes: ['data:/d'], scale: 2}");
     assertThat(nodesOf("web")).containsExactly("n1", "n2", "n3");
     assertThat(nodesOf("app")).hasSize(2).containsOnly(nodesOf("db").getFirst());
