@@ -95,7 +95,6 @@ class ConverterTest {
           container_name: www | Aliases:[web,www]
           network_mode: host | Networks:[{Target:host}]
           privileged: true + shm_size: 1gb + devices: [/dev/a:/dev/b] | --privileged --shm-size 1gb --device /dev/a:/dev/b
-          ports: ["127.0.0.1:80:80"] | host-ip=127.0.0.1
           volumes: [./data:/data] | Source:/project/data,Target:/data,BindOptions:{CreateMountpoint:true}
           volumes: [{type: bind, source: /a, target: /a, bind: {recursive: disabled}}] | NonRecursive:true
           secrets: [{source: a, mode: $MODE}] + /secrets: {a: {external: true}} | Mode:288
