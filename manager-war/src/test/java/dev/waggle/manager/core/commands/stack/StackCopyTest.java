@@ -61,7 +61,10 @@ class StackCopyTest {
   }
 
   private StackPlan deploy(String stack, String yaml) {
-    StackPlan plan = shop.submit(shop.command(stack, request(yaml))).plan().orElseThrow();
+    StackPlan plan =
+        shop.submit(shop.command(stack, request(yaml).withUseData(Optional.of(List.of("up")))))
+            .plan()
+            .orElseThrow();
     shop.disks.settle(world);
     return plan;
   }
@@ -303,7 +306,10 @@ class StackCopyTest {
     shop.submit(
         StackCommand.rollback(
             "copy",
-            EngineJson.api().fromJson("{\"Revision\":" + sharing + "}", RollbackRequest.class),
+            EngineJson.api()
+                .fromJson(
+                    "{\"Revision\":" + sharing + ",\"UseData\":[\"/mnt/own\"]}",
+                    RollbackRequest.class),
             (_, wanted) -> wanted,
             new LogCodec()));
     assertThat(world.stored("copy_files").spec().toString()).contains("/mnt/up");

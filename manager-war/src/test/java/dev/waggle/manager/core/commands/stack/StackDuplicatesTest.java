@@ -58,7 +58,12 @@ class StackDuplicatesTest {
     }
     String file = "services: {" + String.join(", ", services) + "}\nvolumes: {rows: {name: rows}}";
     StackPlan plan =
-        shop.submit(shop.command(stack, shop.request(file).withImages(Optional.of(images))))
+        shop.submit(
+                shop.command(
+                    stack,
+                    shop.request(file)
+                        .withUseData(Optional.of(List.of("rows")))
+                        .withImages(Optional.of(images))))
             .plan()
             .orElseThrow();
     settle();

@@ -155,7 +155,8 @@ final class WriteScene {
   static Command<?> stackRollback() {
     return StackCommand.rollback(
         "shop",
-        new RollbackRequest(Optional.of(1L), Optional.empty(), Optional.empty(), ""),
+        new RollbackRequest(Optional.of(1L), Optional.empty(), Optional.empty(), "")
+            .withUseData(Optional.of(List.of("shop_data"))),
         (_, wanted) -> wanted,
         new LogCodec());
   }

@@ -181,7 +181,7 @@ record DataLoss(Stack before, Stack after, DesiredStack wanted, DataHistory hist
         .filter(data -> !data.isBind() && wanted.dataScan().isGone(before.state(), data))
         .filter(data -> !wanted.memory().volumes().containsValue(data.source()))
         .filter(data ->
-            before.services().stream()
+            before.state().services().stream()
                 .allMatch(old -> targets(old, List.of(data.source())).isEmpty()))
         .map(data ->
             new Loss(
