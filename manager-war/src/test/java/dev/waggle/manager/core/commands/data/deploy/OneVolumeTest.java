@@ -8,6 +8,7 @@ import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.StackPlan;
@@ -116,6 +117,7 @@ class OneVolumeTest extends MovedProject {
     deploy(web.replace("w:1", "w:2"));
     shop.converge();
     assertThat(nodesOf("web")).containsExactly("n1", "n1");
+    assertThat(Labels.pins(world.node("n1").spec())).containsExactly("shop_media");
   }
 
   @ParameterizedTest
