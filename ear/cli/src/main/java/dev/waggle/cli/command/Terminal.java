@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -65,9 +68,32 @@ public record Terminal(
     err.println("warning: " + Printable.line(line));
   }
 
+  /** Prints like warnings as one line. Each error keeps its own, since each must be mended. */
   public void printErr(List<Note> notes) {
-    notes.forEach(
-        note -> err.println(note.level().apiName() + ": " + Printable.line(note.format())));
+    Map<Object, List<Note>> alike = new LinkedHashMap<>();
+    for (Note note : notes) {
+      Object kind = note.isError() ? note : List.of(note.level(), note.text());
+      alike.computeIfAbsent(kind, _ -> new ArrayList<>()).add(note);
+    }
+    for (List<Note> group : alike.values()) {
+      Note first = group.getFirst();
+      List<String> others =
+          group.stream()
+              .distinct()
+              .skip(1)
+              .map(note -> placeBeside(first, note))
+              .filter(place -> !place.isEmpty())
+              .distinct()
+              .toList();
+      String also = others.isEmpty() ? "" : " (also " + String.join(", ", others) + ")";
+      err.println(first.level().apiName() + ": " + Printable.line(first.format() + also));
+    }
+  }
+
+  private static String placeBeside(Note first, Note note) {
+    return note.key().isEmpty() || note.key().equals(first.key())
+        ? note.file() + (note.line() > 0 ? ":" + note.line() : "")
+        : note.key();
   }
 
   public boolean confirm(String question) {
