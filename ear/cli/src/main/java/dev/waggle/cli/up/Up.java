@@ -160,7 +160,9 @@ final class Up {
       }
     } catch (IOException _) {
       terminal.printErr(
-          "docker is not on the PATH; try: curl --unix-socket " + socket + " http://x/services");
+          "docker is not on the PATH; try: curl --unix-socket "
+              + ShellWord.argument(socket)
+              + " http://x/services");
     }
     terminal.printErr(
         "Ctrl-C stops the nodes%s, not the tasks; the next %s up resumes this swarm"

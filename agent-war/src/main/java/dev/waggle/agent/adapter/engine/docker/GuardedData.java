@@ -5,6 +5,7 @@ import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.FrozenText;
+import dev.waggle.model.meta.ShellWord;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -110,14 +111,14 @@ final class GuardedData {
 
   private void requireVolume(LocalData data) {
     if (queries.volume(data.source()).isEmpty()) {
-      throw missingData(data, "docker volume create " + data.source(), "");
+      throw missingData(data, "docker volume create " + ShellWord.quoted(data.source()), "");
     }
   }
 
   private void requirePath(LocalData data, String path) {
     Content content = disks.paths().inspect(path).content();
     if (content == Content.MISSING) {
-      throw missingData(data, "mkdir -p " + path, " (for a file: touch)");
+      throw missingData(data, "mkdir -p " + ShellWord.quoted(path), " (for a file: touch)");
     }
     if (content == Content.UNKNOWN) {
       throw EngineFailure.unclear(

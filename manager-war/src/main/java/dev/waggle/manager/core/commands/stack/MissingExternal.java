@@ -5,6 +5,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
+import dev.waggle.model.meta.ShellWord;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
@@ -52,9 +53,9 @@ record MissingExternal(String type, String name) {
           + RecipeProxy.SET_UP;
     }
     return type.equals("network")
-        ? "network %1$s not found. Create it with \"docker network create -d overlay --opt encrypted %1$s\""
-            .formatted(name)
-        : "%1$s not found: %2$s. It is external, so run \"docker %1$s create %2$s FILE\" first"
-            .formatted(type, name);
+        ? "network %1$s not found. Create it with \"docker network create -d overlay --opt encrypted %2$s\""
+            .formatted(name, ShellWord.quoted(name))
+        : "%1$s not found: %2$s. It is external, so run \"docker %1$s create %3$s FILE\" first"
+            .formatted(type, name, ShellWord.quoted(name));
   }
 }

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.stackvalues;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.ShellWord;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Input;
@@ -196,7 +197,10 @@ final class MergeReport {
     List<String> names =
         sheet.pending().keySet().stream().map(ValueKey::shortName).distinct().toList();
     String words =
-        sheet.pending().keySet().stream().map(MergeReport::quoted).collect(Collectors.joining(" "));
+        sheet.pending().keySet().stream()
+            .map(ValueKey::label)
+            .map(ShellWord::quoted)
+            .collect(Collectors.joining(" "));
     String option = sheet.base().option();
     return Stream.of(
         Note.warning(
@@ -235,13 +239,8 @@ final class MergeReport {
                 && !key.isWholeFile()
                 && (sheet.get(key).isPresent() || sheet.hasVariables(key.file()))
             || key.isShell()
-        ? quoted(ValueKey.shell(key.name()))
-        : quoted(key);
-  }
-
-  private static String quoted(ValueKey key) {
-    String label = key.label();
-    return label.matches("[\\w./][\\w./:-]*") ? label : "'" + label.replace("'", "'\\''") + "'";
+        ? ShellWord.quoted(ValueKey.shell(key.name()).label())
+        : ShellWord.quoted(key.label());
   }
 
   private String command(String verb) {

@@ -161,4 +161,10 @@ class StackEncryptionTest {
     assertThatThrownBy(() -> shop.plan(withNetwork("{external: true, name: edge}")))
         .hasMessageContaining("\"docker network create -d overlay --opt encrypted edge\"");
   }
+
+  @Test
+  void the_advice_for_a_missing_network_quotes_its_name() {
+    assertThatThrownBy(() -> shop.plan(withNetwork("{external: true, name: my net;id}")))
+        .hasMessageContaining("--opt encrypted 'my net;id'\"");
+  }
 }

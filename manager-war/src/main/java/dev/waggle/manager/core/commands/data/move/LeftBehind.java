@@ -18,6 +18,7 @@ import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.TaskSlot;
+import dev.waggle.model.meta.ShellWord;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -157,7 +158,9 @@ public record LeftBehind(MovePlan plan) {
 
   private String howToPin(Service service, LocalData data) {
     String binds =
-        data.isBind() ? " --label-add " + Label.VOLUMES_BINDS.key() + "=" + data.target() : "";
+        data.isBind()
+            ? " --label-add " + ShellWord.argument(Label.VOLUMES_BINDS.key() + "=" + data.target())
+            : "";
     return service.policies().autoscale().isPresent()
         ? ""
         : ". To move it along: "
