@@ -1,5 +1,6 @@
 package dev.waggle.protocol.logs;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
@@ -8,8 +9,9 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/** Finds lines in one task's log, as {@code grep -F} does. */
+/** Finds lines in one task's log, as {@code grep -F} does, but also across colour codes. */
 public final class LineFilter implements LineSink {
   /**
    * A line that was found.
@@ -19,6 +21,11 @@ public final class LineFilter implements LineSink {
   public record Found(long nanos, boolean stderr, boolean isContext, ByteBuffer text) {}
 
   private static final int BYTE_VALUES = 256;
+  private static final byte ESCAPE = 0x1b;
+
+  /** What a terminal does not show: CSI as for colours, OSC as for links, and short escapes. */
+  private static final Pattern INVISIBLE =
+      Pattern.compile("\\e(?:\\[[0-?]*+[ -/]*+[@-~]|\\][^\\a\\e]*+\\a?|[ -/]*+[0-~])");
 
   private final LogSearch.Lines wanted;
   private final Consumer<Found> out;
@@ -57,7 +64,7 @@ public final class LineFilter implements LineSink {
     if (nanos < wanted.sinceNanos() || nanos > wanted.untilNanos()) {
       return;
     }
-    boolean isMatch = matches(bytes, from, to);
+    boolean isMatch = matchesVisible(bytes, from, to);
     if (!isMatch && afterLeft == 0 && wanted.before() == 0) {
       return;
     }
@@ -76,6 +83,20 @@ public final class LineFilter implements LineSink {
         beforeBytes -= before.remove().text().remaining();
       }
     }
+  }
+
+  /** A text that has an escape itself is looked for in the line as it was written. */
+  private boolean matchesVisible(byte[] bytes, int from, int to) {
+    int at = pattern.length == 0 ? to : from;
+    while (at < to && bytes[at] != ESCAPE) {
+      at++;
+    }
+    if (at == to || text.indexOf(ESCAPE) >= 0) {
+      return matches(bytes, from, to);
+    }
+    String line = new String(bytes, from, to - from, ISO_8859_1);
+    byte[] visible = INVISIBLE.matcher(line).replaceAll("").getBytes(ISO_8859_1);
+    return matches(visible, 0, visible.length);
   }
 
   private boolean matches(byte[] bytes, int from, int to) {

@@ -87,4 +87,14 @@ class LineFilterTest {
     String long1 = "a".repeat(LineSink.MAX_BYTES / 2) + "\n";
     assertThat(find(grep("x", false, 9, 0), long1, long1, long1, "x\n")).hasSize(3);
   }
+
+  @ParameterizedTest
+  @CsvSource({"ERROR payment, 1", "order=1234, 1", "für DICH, 1", "31m, 0", "example, 0"})
+  void it_matches_the_visible_text_and_keeps_the_colours(String text, int count) {
+    String line =
+        "\033[1;31mERROR\033(B\033[m payment \033[36morder=\033[0m1234 für"
+            + " \033]8;;http://example.org\033\\dich\033]8;;\007";
+
+    assertThat(find(grep(text, true, 0, 0), line + "\n")).hasSize(count).allMatch(line::equals);
+  }
 }
