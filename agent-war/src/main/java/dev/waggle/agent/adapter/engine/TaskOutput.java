@@ -4,6 +4,7 @@ import dev.waggle.protocol.logs.LogSelection;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Optional;
 
 /** A task's log stream for one reader. Reads never block, so one thread can read many tasks. */
@@ -18,7 +19,19 @@ public interface TaskOutput extends Closeable {
      * @throws EngineFailure if the query to the engine fails
      */
     Optional<TaskOutput> output(TaskRef task, LogSelection selection) throws IOException;
+
+    /** Empty if the task's log is not known to rotate. */
+    default Optional<Rotation> rotation(TaskRef task) {
+      return Optional.empty();
+    }
   }
+
+  /**
+   * How an engine rotates a container's log.
+   *
+   * @param keptBytes the least that its files hold once it has dropped lines
+   */
+  record Rotation(Instant started, long keptBytes) {}
 
   /** Takes a line or a part of one; the last part ends with a newline. */
   @FunctionalInterface

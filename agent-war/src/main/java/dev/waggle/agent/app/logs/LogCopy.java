@@ -4,6 +4,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.store.PieceWriter;
+import dev.waggle.agent.core.logs.LogNotes;
 import dev.waggle.agent.core.logs.LogPiece;
 import dev.waggle.protocol.logs.LineSink;
 import dev.waggle.protocol.logs.LogOrigin;
@@ -87,6 +88,9 @@ final class LogCopy implements LineSink {
     } else if (lastLineNanos() > newestNanos) {
       // The time is up, or the engine has ended its stream early but in good order.
       throw new IOException("the copy lacks the last line");
+    } else {
+      RotatedLines.until(engine, task, store.expiredNanos(), timeLeft())
+          .ifPresent(until -> store.addGap(LogNotes.Gap.ofRotation(origin, until)));
     }
   }
 

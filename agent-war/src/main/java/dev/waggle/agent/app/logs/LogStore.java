@@ -135,6 +135,11 @@ final class LogStore {
     sweep();
   }
 
+  synchronized void addGap(LogNotes.Gap gap) {
+    notes = notes.withGap(gap);
+    sweep();
+  }
+
   synchronized List<LogPiece> find(LogSearch search) {
     sweep();
     return index.all(search::selects);

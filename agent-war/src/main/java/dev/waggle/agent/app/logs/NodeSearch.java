@@ -77,6 +77,7 @@ final class NodeSearch implements TaskSearch.Sources {
   private final Queue<Head> heads =
       new PriorityQueue<>(Comparator.comparingLong(head -> head.line().nanos()));
   private boolean hasEngine = true;
+  private LogNotes rotated = LogNotes.NONE;
 
   /**
    * @param turn held while a file is read, so that all searches together take one processor
@@ -107,6 +108,7 @@ final class NodeSearch implements TaskSearch.Sources {
             || (!unopened.isEmpty()
                 && unopened.element().firstNanos() <= heads.element().line().nanos())) {
           Log log = unopened.remove();
+          checkRotation(log);
           advance(log, openTail(log));
         } else {
           Head head = heads.remove();
@@ -122,6 +124,7 @@ final class NodeSearch implements TaskSearch.Sources {
     if (!store.isLoaded()) {
       warnings.add("cannot list its kept logs, so their lines are missing: check its disk");
     }
+    rotated.gaps().forEach(this::warnOf);
     store.gaps().forEach(this::warnOf);
     return warnings;
   }
@@ -178,8 +181,27 @@ final class NodeSearch implements TaskSearch.Sources {
         .ifPresentOrElse(line -> heads.add(new Head(log, lines, line)), () -> open.remove(lines));
   }
 
+  private void checkRotation(Log log) {
+    if (hasEngine && log.pieces().isEmpty() && !wantsOnlyNewest()) {
+      TaskRef task = new TaskRef(self, log.origin().task());
+      try {
+        RotatedLines.until(engine, task, search.lines().sinceNanos(), ENGINE_TIMEOUT)
+            .ifPresent(
+                until -> rotated = rotated.withGap(LogNotes.Gap.ofRotation(log.origin(), until)));
+      } catch (IOException | EngineFailure e) {
+        onFailure(log.origin(), e);
+      }
+    }
+  }
+
+  private boolean wantsOnlyNewest() {
+    return search.selection().tail() != LogSelection.ALL;
+  }
+
   private void warnOf(LogNotes.Gap gap) {
+    boolean isRotated = gap.rotated().orElse(false);
     if (search.selects(gap.stack(), gap.service())
+        && !(isRotated && wantsOnlyNewest())
         && gap.untilNanos() >= search.lines().sinceNanos()) {
       String lines =
           "lines of %s up to %sZ"
@@ -189,7 +211,11 @@ final class NodeSearch implements TaskSearch.Sources {
               ? "has dropped "
                   + lines
                   + " for lack of space: free its disk, or raise logs-max-size in waggle settings"
-              : "may lack " + lines + ", because it could not read a log to its end");
+              : "may lack "
+                  + lines
+                  + (isRotated
+                      ? ", because its engine rotates the log: raise max-size or max-file in the service's logging options"
+                      : ", because it could not read a log to its end"));
     }
   }
 

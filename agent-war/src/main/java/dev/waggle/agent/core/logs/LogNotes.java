@@ -5,6 +5,7 @@ import dev.waggle.protocol.logs.LogRules;
 import dev.waggle.protocol.logs.LogTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a node stores beside its kept logs: the leader's last rules, and the gaps to warn of. */
@@ -15,10 +16,22 @@ public record LogNotes(LogRules rules, List<Gap> gaps) {
    * Lines of the service up to this time are missing, although they have not expired.
    *
    * @param forSpace whether they were dropped for lack of space; else they could not be read
+   * @param rotated true if the engine had dropped them before the copy
    */
-  public record Gap(String stack, String service, long untilNanos, boolean forSpace) {
-    boolean isOf(LogOrigin origin) {
-      return stack.equals(origin.stack()) && service.equals(origin.service());
+  public record Gap(
+      String stack, String service, long untilNanos, boolean forSpace, Optional<Boolean> rotated) {
+    public static Gap of(LogOrigin origin, long untilNanos, boolean forSpace) {
+      return new Gap(origin.stack(), origin.service(), untilNanos, forSpace, Optional.empty());
+    }
+
+    public static Gap ofRotation(LogOrigin origin, long untilNanos) {
+      return new Gap(origin.stack(), origin.service(), untilNanos, false, Optional.of(true));
+    }
+
+    boolean isLike(Gap other) {
+      return stack.equals(other.stack)
+          && service.equals(other.service)
+          && rotated.equals(other.rotated);
     }
   }
 
@@ -27,15 +40,17 @@ public record LogNotes(LogRules rules, List<Gap> gaps) {
   }
 
   public LogNotes withGap(LogOrigin origin, long untilNanos, boolean forSpace) {
-    if (gaps.stream().anyMatch(gap -> gap.isOf(origin) && gap.untilNanos() >= untilNanos)) {
+    return withGap(Gap.of(origin, untilNanos, forSpace));
+  }
+
+  public LogNotes withGap(Gap added) {
+    if (gaps.stream()
+        .anyMatch(gap -> gap.isLike(added) && gap.untilNanos() >= added.untilNanos())) {
       return this;
     }
     return new LogNotes(
         rules,
-        Stream.concat(
-                gaps.stream().filter(gap -> !gap.isOf(origin)),
-                Stream.of(new Gap(origin.stack(), origin.service(), untilNanos, forSpace)))
-            .toList());
+        Stream.concat(gaps.stream().filter(gap -> !gap.isLike(added)), Stream.of(added)).toList());
   }
 
   /** Forgets the gaps whose lines would be gone by now anyway. */

@@ -54,6 +54,7 @@ final class LoggingNode implements TaskOutput.Source, AutoCloseable {
   volatile boolean engineIsDown;
   final AtomicInteger refusals = new AtomicInteger();
   Duration timePerLine = Duration.ZERO;
+  volatile Optional<TaskOutput.Rotation> rotation = Optional.empty();
   List<Path> awaitedSpace = List.of();
   LogKeeper keeper;
   private final Path data;
@@ -183,5 +184,10 @@ final class LoggingNode implements TaskOutput.Source, AutoCloseable {
   @Override
   public void close() {
     keeper.close();
+  }
+
+  @Override
+  public Optional<TaskOutput.Rotation> rotation(TaskRef task) {
+    return rotation;
   }
 }

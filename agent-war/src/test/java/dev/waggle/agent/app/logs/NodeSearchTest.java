@@ -4,6 +4,7 @@ import static dev.waggle.model.task.TaskState.RUNNING;
 import static dev.waggle.model.task.TaskState.SHUTDOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.app.logs.LoggingNode.Line;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.model.stack.DeletedLogs;
@@ -120,5 +121,23 @@ class NodeSearchTest {
                 new LogSearch(
                     Optional.empty(), List.of("odd"), List.of(), ALL, LogSelection.ALL, List.of())))
         .isEqualTo(texts.stream().map(text -> "odd.4* " + text).toList());
+  }
+
+  @Test
+  void it_names_the_gap_that_rotation_has_left_also_after_the_task_is_gone() throws IOException {
+    node.rotation = Optional.of(new TaskOutput.Rotation(TestTasks.THEN, 300));
+    Lines early = new Lines(0, LoggingNode.nanos(10), "lost", false, 0, 0);
+    Lines late = new Lines(LoggingNode.nanos(31), Lines.NO_END, "lost", false, 0, 0);
+    assertThat(node.search(early, LogSelection.ALL)).isEmpty();
+
+    node.run(4, "api", RUNNING, at(30, 31, 32, 33));
+    List<String> warning = node.search(early, LogSelection.ALL);
+    assertThat(warning).singleElement().asString().contains("may lack lines of api", "rotates");
+    assertThat(node.search(late, LogSelection.ALL)).isEmpty();
+
+    node.remove(node.run(4, "api", SHUTDOWN, at(30, 31, 32, 33)));
+    node.restart();
+    assertThat(node.search(early, LogSelection.ALL)).isEqualTo(warning);
+    assertThat(node.search(ALL, 1)).doesNotContainAnyElementsOf(warning);
   }
 }
