@@ -109,8 +109,9 @@
       when: rotation.rc | default(0) != 0
       ansible.builtin.debug:
         msg: >-
-          Container logs can fill this disk. Set max-size in log-opts of /etc/docker/daemon.json, and builder.gc.enabled
-          for the build cache. Then restart Docker, one machine at a time. Only new containers get the limit.
+          Logs of standalone containers can fill this disk. Set max-size in log-opts of /etc/docker/daemon.json, and
+          builder.gc.enabled for the build cache. Then restart Docker, one machine at a time.
+          Only new containers get the limit.
     # Last, because it takes minutes of processor time. A node runs without it, and uses it from its next start.
     - name: Prepare faster starts in the background
       tags: install

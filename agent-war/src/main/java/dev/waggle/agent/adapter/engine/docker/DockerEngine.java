@@ -90,6 +90,7 @@ public final class DockerEngine
   private final EngineShutdown shutdown;
   private final VolumeKeepers keepers;
   private final EngineDisks disks;
+  private final LogLimits logLimits = new LogLimits();
   private volatile Optional<JsonNode> cachedInfo = Optional.empty();
   private volatile Optional<SocketMounts> sockets = Optional.empty();
   private volatile Optional<TaskNetworks> networks = Optional.empty();
@@ -446,6 +447,7 @@ public final class DockerEngine
 
   @Override
   public Watch watch(NodeId node, ChangeListener listener, Runnable onBroken) {
+    logLimits.forget(); // a restart of the engine ends the last watch
     EventWatch watch = new EventWatch(starting, owners::isKnown, listener, onBroken);
     translateFailures(
         "",
@@ -465,6 +467,11 @@ public final class DockerEngine
     return container.isEmpty()
         ? Optional.of(TaskOutput.none())
         : outputs.open(container.get(), selection);
+  }
+
+  @Override
+  public Optional<TaskOutput.Rotation> rotation(TaskRef task) {
+    return containerOf(task).flatMap(queries::container).flatMap(LogLimits::rotation);
   }
 
   @Override
@@ -511,12 +518,18 @@ public final class DockerEngine
     CreateContainerCmd request = request(translator, files.reserve(ref, fileCount));
     TaskWarnings.addLabel(task, request, queries, cachedInfo);
     HealthChecks.addEarly(task, translator.image().name(), request, queries);
+    boolean checksLog = !logLimits.settle(request, task.spec());
     change.accept(request);
     try {
       String id =
           networksOf(task)
               .map(on -> on.create(task, request))
               .orElseGet(() -> request.exec().getId());
+      if (checksLog
+          && queries.container(id).filter(it -> logLimits.learn(task.spec(), it)).isPresent()) {
+        removeContainer(id);
+        return createContainer(task, change);
+      }
       owners.register(ref, id);
       unstarted.add(ref);
       return ContainerView.created(id);

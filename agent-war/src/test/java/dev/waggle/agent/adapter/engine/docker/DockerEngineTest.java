@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -494,5 +495,45 @@ class DockerEngineTest {
     assertThat(engine.tasksOf(NODE)).isEmpty();
     engine.remove(ref, StopRule.DEFAULT);
     assertThat(answering.asked).allMatch(request -> request.startsWith("GET"));
+  }
+
+  private void logsWith(String driver, String options) {
+    answering.answers(
+        "GET /containers/c1/json",
+        200,
+        """
+        {"Id":"c1","State":{"Status":"created","StartedAt":"2026-01-02T03:04:05Z"},
+         "HostConfig":{"LogConfig":{"Type":"%s","Config":{%s}}}}\
+        """
+            .formatted(driver, options));
+    answering.answers("DELETE /containers/c1", 204, "");
+  }
+
+  @Test
+  void a_log_without_a_limit_gets_one_and_only_the_first_container_is_made_twice() {
+    logsWith("json-file", "");
+    make();
+    engine.create(TestTasks.assigned(2, TaskState.RUNNING));
+
+    assertThat(answering.asked).containsOnlyOnce("DELETE /containers/c1");
+    assertThat(answering.bodies)
+        .map(body -> body.contains("{\"max-file\":\"5\",\"max-size\":\"20m\"}"))
+        .containsExactly(false, true, true);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "json-file|\"max-size\":\"1g\",\"max-file\":\"3\"|2000000000",
+        "local|''|80000000",
+        "journald|''|"
+      })
+  void the_engines_own_limit_or_driver_stays(String driver, String options, @Nullable Long kept) {
+    logsWith(driver, options);
+    make();
+
+    assertThat(answering.bodies).singleElement().asString().doesNotContain("max-size");
+    assertThat(engine.rotation(ref).map(it -> it.keptBytes())).isEqualTo(Optional.ofNullable(kept));
   }
 }

@@ -181,6 +181,14 @@ class SwarmParityIT {
     assertThat(Optional.ofNullable(ours.withObject("/Config").remove("StopTimeout")))
         .map(JsonNode::asInt)
         .isEqualTo(Optional.of(3).filter(_ -> spec.contains("StopGracePeriod")));
+    // Nor does it limit a log.
+    if (ours.at("/HostConfig/LogConfig/Type").asText().equals("json-file")) {
+      var options = ours.withObject("/HostConfig/LogConfig/Config");
+      assertThat(options.remove("max-size")).hasToString("\"20m\"");
+      if (!spec.contains("max-file")) {
+        assertThat(options.remove("max-file")).hasToString("\"5\"");
+      }
+    }
     assertThat(shown(ours, again)).isEqualTo(shown(theirs, task));
   }
 
