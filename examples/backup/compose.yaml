@@ -11,6 +11,7 @@ services:
     secrets: [backup]
     deploy:
       mode: replicated-job
+      restart_policy: {max_attempts: 3} # a backup is safe to repeat
       labels:
         dev.waggle.timeout: 2h
         # So `waggle stack run --rm SERVICE now` counts as a run of the job.

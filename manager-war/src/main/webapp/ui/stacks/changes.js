@@ -75,7 +75,8 @@ export function deploy(name, draft, jump, done) {
     make: async (signal) => {
       try {
         // A new stack may have the choice of a removed one.
-        const body = draft.request((await request("GET", stackPath(name, "kept"))).Compose);
+        const { Compose } = await request("GET", stackPath(name, "kept"));
+        const body = { ...draft.request(Compose), StartStopped: true };
         const answer = await request("POST", stackPath(name, "plan"), body, { signal });
         draft.answered(answer.Stack.Notes);
         const newest = await newestRevision(name);
@@ -102,7 +103,7 @@ export function rollBack(name, Revision) {
     confirm: "Roll back",
     wide: true,
     make: async (signal) => {
-      const body = { Revision };
+      const body = { Revision, StartStopped: true };
       const answer = await request("POST", stackPath(name, "rollback/plan"), body, { signal });
       return made(
         answer,

@@ -122,7 +122,7 @@ class BadDayIT {
       String lastGood = "";
       for (Verb verb : Verb.values()) {
         if (state == State.ANOTHER_SERVICE_STOPPED) {
-          user.run(ENV + "waggle stack stop worker"); // most verbs start it again
+          user.run(ENV + "waggle stack stop worker"); // a start starts it again
         }
         Seen before = Seen.now();
         String said = user.run(ENV + verb.line.formatted(++releases) + " && echo 0 || echo $?");
@@ -177,6 +177,10 @@ class BadDayIT {
     rules.assertThat(after.data()).as(scene + "old data stays unused").isEqualTo("shop_rows");
     if (state == State.AFTER_A_RESET) {
       rules.assertThat(after.webReplicas()).as(scene + "empty data stays unused").isEqualTo("0");
+    }
+    if (state == State.ANOTHER_SERVICE_STOPPED
+        && (verb == Verb.GOOD_RELEASE || verb == Verb.ROLLBACK)) {
+      rules.assertThat(said).as(scene + "it starts nothing").contains("shop_worker stays stopped");
     }
     if (verb == Verb.RUN) {
       rules

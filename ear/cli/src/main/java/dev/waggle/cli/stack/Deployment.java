@@ -3,6 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.local.DockerLogins;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RollbackRequest;
@@ -44,12 +45,14 @@ record Deployment(
       CheckoutRecords records,
       Optional<NewestRevision> beforeBuild,
       OnFailure onFailure) {
+    Optional<Boolean> starts = startsStopped();
     Applied applied =
         write(
             new Write(
                 "plan",
                 "deploy",
-                (check, data) -> request.withCheck(check).withUseData(data),
+                (check, data) ->
+                    request.withCheck(check).withUseData(data).withStartStopped(starts),
                 beforeBuild),
             options.check,
             shouldPrompt());
@@ -63,7 +66,9 @@ record Deployment(
 
   int setValues(ValuesRequest request, OnFailure onFailure) {
     ValuesRequest withLogins =
-        request.withRegistryAuth(logins.map(all -> all.of(registries("values/plan", request))));
+        request
+            .withRegistryAuth(logins.map(all -> all.of(registries("values/plan", request))))
+            .withStartStopped(startsStopped());
     Applied applied =
         write(
             new Write(
@@ -155,7 +160,9 @@ record Deployment(
 
   private Write rollback(RollbackRequest request) {
     RollbackRequest withLogins =
-        request.withRegistryAuth(logins.map(all -> all.of(registries("rollback/plan", request))));
+        request
+            .withRegistryAuth(logins.map(all -> all.of(registries("rollback/plan", request))))
+            .withStartStopped(request.from().isEmpty() ? startsStopped() : Optional.empty());
     return new Write(
         "rollback/plan",
         "rollback",
@@ -166,6 +173,11 @@ record Deployment(
   /** Only the swarm knows the images that a rollback or a value leads to. */
   private List<String> registries(String planRoute, Object request) {
     return PlanAnswer.of(api.plan(stack, planRoute, request)).stack().registries();
+  }
+
+  /** Only a plan that a person has seen starts what is stopped. */
+  private Optional<Boolean> startsStopped() {
+    return shouldPrompt() || options.check.isPresent() ? api.confirmation(stack) : Optional.empty();
   }
 
   private boolean shouldPrompt() {
@@ -260,9 +272,17 @@ record Deployment(
             .filter(StackPlan.Change::startsService)
             .map(StackPlan.Change::name)
             .toList();
-    return options.detach
-        ? Exit.DONE
-        : new RolloutFollower(api, terminal, progress)
-            .follow(stack, deployed.revision(), deployed.changed() || isRollingOut(), started);
+    int exit =
+        options.detach
+            ? Exit.DONE
+            : new RolloutFollower(api, terminal, progress)
+                .follow(stack, deployed.revision(), deployed.changed() || isRollingOut(), started);
+    if (exit == Exit.DONE) {
+      applied
+          .plan()
+          .stopped()
+          .ifPresent(names -> terminal.printErr(Stopped.startAdvice(stack, names)));
+    }
+    return exit;
   }
 }

@@ -3,6 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.image.ImageBuilder;
+import dev.waggle.model.stack.DeployRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +25,9 @@ public final class PlanCommand extends StackCommand.WithLogins {
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), false)) {
       request = options.load(options.project(call), call, api, registryAuth.logins(call), builder);
     }
-    String json = api.plan(request.stack(), "plan", request.body());
+    // As for the deploy with --check, which applies this plan once a person has approved it.
+    DeployRequest body = request.body().withStartStopped(api.confirmation(request.stack()));
+    String json = api.plan(request.stack(), "plan", body);
     PlanAnswer plan = PlanAnswer.of(json);
     terminal.printErr(plan.stack().notes());
     if (format.equals("json")) {

@@ -40,7 +40,9 @@ final class RolloutAdvice {
     }
     if (part.has(Reason.EXITED)) {
       return Optional.of(
-          "If " + key + " is meant to run once, give it this line: restart: on-failure");
+          "If "
+              + key
+              + " is meant to run once, give it this line: restart: on-failure. For a worker that should start again: restart: always");
     }
     return part.has(Reason.UNHEALTHY)
         ? Optional.of(

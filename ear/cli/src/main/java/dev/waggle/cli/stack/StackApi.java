@@ -171,6 +171,11 @@ final class StackApi {
     return EngineJson.api().fromJson(get(stack, "defaults"), StackDefaults.class);
   }
 
+  /** The value of {@code StartStopped}. A leader of 0.6 always starts, and lacks the field. */
+  Optional<Boolean> confirmation(String stack) {
+    return defaults(stack).kept().map(_ -> true);
+  }
+
   /** Empty after any failure. */
   Optional<KeptNames> tryKept(String stack) {
     return tryGet(path(stack, "kept"))

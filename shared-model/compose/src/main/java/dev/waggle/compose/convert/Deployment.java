@@ -43,7 +43,9 @@ record Deployment(Conversion stack, Value service) {
       }
       return Body.of(isJob ? "GlobalJob" : "Global", new Body());
     }
-    Object count = replicas.json();
+    // A service with a count is restarted after status 0, as a server must be.
+    boolean isServer = !isJob && !stack.isDocker() && service.get("expose").isPresent();
+    Object count = isServer && !replicas.isPresent() ? Long.valueOf(1) : replicas.json();
     return isJob
         ? Body.of("ReplicatedJob", Body.of("MaxConcurrent", count).put("TotalCompletions", count))
         : Body.of("Replicated", Body.of("Replicas", count));

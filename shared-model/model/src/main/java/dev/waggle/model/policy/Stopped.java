@@ -24,6 +24,7 @@ public final class Stopped {
 
   private static final String NOWHERE = "node.id==stopped";
   private static final String NOTHING_KEPT = "true";
+  private static final String DEFERRED = "deferred";
   private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,5}");
 
   private Stopped() {}
@@ -79,6 +80,21 @@ public final class Stopped {
       labels.put(LABEL, "0");
     }
     return stopped.withLabels(labels);
+  }
+
+  /** Stops a job without a schedule for as long as the services that it belongs to are stopped. */
+  public static ServiceSpec defer(ServiceSpec job) {
+    Map<String, String> labels = new TreeMap<>(job.labelsOrEmpty());
+    labels.put(LABEL, DEFERRED);
+    return job.withLabels(labels);
+  }
+
+  public static boolean isDeferred(ServiceSpec spec) {
+    return is(spec) && DEFERRED.equals(spec.labelsOrEmpty().get(LABEL)) && !isByReset(spec);
+  }
+
+  public static boolean isByHand(ServiceSpec spec) {
+    return is(spec) && !isDeferred(spec) && !isByReset(spec);
   }
 
   public static boolean isByReset(ServiceSpec spec) {

@@ -14,12 +14,14 @@ import java.util.Optional;
  * @param ports the published TCP ports that answered under the last good revision
  * @param judgedMillis when the wait for such a port last ran out. It is stored, so that readers
  *     need no clock
+ * @param stopped the services that it has left stopped, and those that wait for them
  */
 public record Baseline(
     List<String> changed,
     Map<String, Long> missing,
     Optional<List<Long>> ports,
-    Optional<Long> judgedMillis) {
+    Optional<Long> judgedMillis,
+    Optional<List<String>> stopped) {
   public Baseline {
     changed = List.copyOf(changed);
     missing = Copies.of(missing);
@@ -31,6 +33,6 @@ public record Baseline(
   }
 
   public Baseline judgedAt(long millis) {
-    return new Baseline(changed, missing, ports, Optional.of(millis));
+    return new Baseline(changed, missing, ports, Optional.of(millis), stopped);
   }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param shareSecrets the consent to give a new stack the secrets of another
  * @param noPrune spares the services that have left the files
  * @param head the commit that the files come from
+ * @param startStopped whether a person confirms the plan, which then starts what was stopped
  */
 @RecordBuilder
 public record DeployRequest(
@@ -53,7 +54,8 @@ public record DeployRequest(
     Optional<String> imagesFrom,
     Optional<Boolean> shareSecrets,
     Optional<Boolean> noPrune,
-    Optional<GitHead> head)
+    Optional<GitHead> head,
+    Optional<Boolean> startStopped)
     implements DeployRequestBuilder.With {
   /**
    * When a tag gets its newest digest. By default always, unless its {@code pull_policy} forbids
@@ -82,6 +84,7 @@ public record DeployRequest(
         Optional.empty(),
         Optional.empty(),
         "",
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param useData as in {@link DeployRequest}
  * @param unlessConverted refuses to undo {@code from} if a new image has started on data that only
  *     its service writes. A leader before 0.7 does not know it
+ * @param startStopped as in {@link DeployRequest}
  */
 @RecordBuilder
 public record RollbackRequest(
@@ -24,11 +25,20 @@ public record RollbackRequest(
     String message,
     Optional<Map<String, String>> registryAuth,
     Optional<List<String>> useData,
-    Optional<Boolean> unlessConverted)
+    Optional<Boolean> unlessConverted,
+    Optional<Boolean> startStopped)
     implements RollbackRequestBuilder.With {
   public RollbackRequest(
       Optional<Long> revision, Optional<Long> from, Optional<String> check, String message) {
-    this(revision, from, check, message, Optional.empty(), Optional.empty(), Optional.empty());
+    this(
+        revision,
+        from,
+        check,
+        message,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   @Override

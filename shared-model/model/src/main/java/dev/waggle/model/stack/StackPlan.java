@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param unchanged how many services stay as they are
  * @param registries the hosts of all images, so that a client knows which logins a rollback needs
  * @param useData the old or empty data that the request must name, as a person's consent
+ * @param stopped the services and jobs that stay stopped, if there are any
  */
 @RecordBuilder
 public record StackPlan(
@@ -29,7 +30,8 @@ public record StackPlan(
     List<DataLine> data,
     List<String> registries,
     List<String> useData,
-    Optional<ValuePlan> values)
+    Optional<ValuePlan> values,
+    Optional<List<String>> stopped)
     implements StackPlanBuilder.With {
   /** What happens to an object or a field. */
   public enum Action implements ApiNamed {

@@ -13,11 +13,18 @@ public record ValuesRequest(
     Optional<String> check,
     String message,
     Optional<Map<String, String>> registryAuth,
-    Optional<List<String>> useData)
+    Optional<List<String>> useData,
+    Optional<Boolean> startStopped)
     implements ValuesRequestBuilder.With {
   public static ValuesRequest of(List<Assignment> set) {
     return new ValuesRequest(
-        set, Optional.empty(), Optional.empty(), "", Optional.empty(), Optional.empty());
+        set,
+        Optional.empty(),
+        Optional.empty(),
+        "",
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.waggle.manager.core.commands.stack.ImagesFrom;
 import dev.waggle.manager.core.commands.stack.InterfaceNames;
 import dev.waggle.manager.core.commands.stack.LeftServices;
 import dev.waggle.manager.core.commands.stack.LoopbackPorts;
+import dev.waggle.manager.core.commands.stack.OneShots;
 import dev.waggle.manager.core.commands.stack.SecondStack;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.UnappliedSettings;
@@ -249,7 +250,8 @@ public record StackFiles(
             request.strict(),
             request.useData().orElse(List.of()),
             Optional.empty(),
-            request.head()),
+            request.head(),
+            request.startStopped().orElse(false)),
         new LogCodec());
   }
 
@@ -331,7 +333,8 @@ public record StackFiles(
     DesiredStack withData =
         new StackData(
                 stack, loaded.binds(), bindSources(), request.directories().isPresent(), disks)
-            .applyTo(InterfaceNames.fit(stack, LoopbackPorts.fit(stack, wanted)));
+            .applyTo(
+                InterfaceNames.fit(stack, LoopbackPorts.fit(stack, OneShots.fit(stack, wanted))));
     return new PrivateFiles(stack, request.directories().orElse(Map.of()), loaded.mountedFiles())
         .applyTo(withData, needsImage);
   }

@@ -100,6 +100,7 @@ public record ValueChange(
         .withNoPrune(Optional.of(true))
         .withCheck(request.check())
         .withMessage(request.message())
+        .withStartStopped(request.startStopped())
         .withRegistryAuth(request.registryAuth())
         .withUseData(request.useData());
   }
@@ -158,7 +159,8 @@ public record ValueChange(
             List.of(),
             List.of(),
             List.of(),
-            Optional.of(update.plan())),
+            Optional.of(update.plan()),
+            Optional.empty()),
         writes.forecaster().plan(update.alone()));
   }
 

@@ -63,7 +63,18 @@ record Baselines(Stack before, Stack after) {
       before.services().forEach(service -> missing.put(service.name(), missing(service)));
       missing.values().removeIf(count -> count <= 0);
     }
-    return new Baseline(List.copyOf(changed), missing, ports(), Optional.empty());
+    List<String> stopped =
+        after.services().stream()
+            .map(Service::name)
+            .filter(name ->
+                after.withDependencies(name).stream().anyMatch(one -> Stopped.is(one.spec())))
+            .toList();
+    return new Baseline(
+        List.copyOf(changed),
+        missing,
+        ports(),
+        Optional.empty(),
+        Optional.of(stopped).filter(all -> !all.isEmpty()));
   }
 
   /**

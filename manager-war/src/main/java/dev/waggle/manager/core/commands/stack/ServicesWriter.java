@@ -105,18 +105,19 @@ record ServicesWriter(
     Optional<Stop> stopped() {
       return running
           .map(Service::spec)
-          .filter(Stopped::is)
+          .filter(stored -> Stopped.is(stored) && !Stopped.is(spec))
           .map(stored -> Stopped.isByReset(stored) ? Stop.BY_RESET : Stop.BY_HAND);
     }
   }
 
   /** Writes the services that changed. Returns the number of unchanged ones. */
-  int writeAll() {
+  int writeAll(KeptStops stops) {
     List<Step> steps =
         wanted.services().stream()
             .sorted(Comparator.comparing(ServiceSpec::nameOrEmpty))
             .map(spec ->
-                wanted.attempt("service", spec.nameOrEmpty(), () -> Verdict.accepted(step(spec))))
+                wanted.attempt(
+                    "service", spec.nameOrEmpty(), () -> Verdict.accepted(step(spec, stops))))
             .toList();
     boolean changed =
         !changes.isEmpty() || steps.stream().anyMatch(step -> !step.fields().isEmpty());
@@ -133,14 +134,14 @@ record ServicesWriter(
     int changesBefore = changes.size();
     for (Step step : steps) {
       step.running().ifPresent(draft::put);
-      action(step, changed).ifPresent(action -> write(step, action));
+      action(step, changed).ifPresent(action -> write(stopped(step, stops), action));
       // Mark unchanged services too, so that their dependents do not wait for a later write.
       step.running().ifPresent(service -> draft.markWritten(service.id()));
     }
     return steps.size() - (changes.size() - changesBefore);
   }
 
-  private Step step(ServiceSpec sent) {
+  private Step step(ServiceSpec sent, KeptStops stops) {
     ClusterState state = draft.state();
     Optional<Service> running = before.service(sent.nameOrEmpty());
     ServiceSpec spec = PayloadReferences.resolved(state, sent);
@@ -182,7 +183,7 @@ record ServicesWriter(
     Stack stack = new Stack(state, before.name());
     List<Field> fields =
         StackFields.of(stack.withNames(Stopped.start(stored)), stack.withNames(spec));
-    if (Stopped.is(stored)) {
+    if (Stopped.is(stored) && !stops.keeps(spec) && !stops.defers(spec)) {
       String was = Stopped.isByReset(stored) ? "stopped by a reset" : "stopped";
       Field starts = new Field("State", Action.UPDATE, Optional.of(was), Optional.of("started"));
       fields = Stream.concat(Stream.of(starts), fields.stream()).toList();
@@ -224,12 +225,29 @@ record ServicesWriter(
     return service;
   }
 
+  /** A rollback runs no job, so it has none to defer. */
+  private Step stopped(Step step, KeptStops stops) {
+    if (stops.keeps(step.spec())) {
+      return new Step(Stopped.stop(step.spec()), step.running(), step.fields());
+    }
+    boolean wouldRun = wanted.target().isEmpty() || step.stopped().isPresent();
+    return wouldRun && stops.defers(step.spec())
+        ? new Step(Stopped.defer(step.spec()), step.running(), step.fields())
+        : step;
+  }
+
   private Optional<Action> action(Step step, boolean changed) {
     Service service = step.running().orElse(null);
     if (service == null || !step.fields().isEmpty()) {
       return Optional.of(service == null ? Action.CREATE : Action.UPDATE);
     }
+    if (Stopped.is(service.spec())) {
+      return Optional.empty();
+    }
     Rollout rollout = StackReport.rollout(before, service).progress().state();
+    if (rollout == Rollout.FAILED && saysRestart(step.spec()) && !saysRestart(service.spec())) {
+      return Optional.of(Action.UPDATE); // equal to the default, but it lets a worker end with 0
+    }
     if (!service.spec().isJob() || service.cron().isPresent()) {
       return rollout == Rollout.FAILED ? Optional.of(Action.RETRY) : Optional.empty();
     }
@@ -242,8 +260,17 @@ record ServicesWriter(
     return shouldRun && wanted.target().isEmpty() ? Optional.of(Action.RUN) : Optional.empty();
   }
 
+  private static boolean saysRestart(ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().restartPolicy().isPresent();
+  }
+
   private void write(Step step, Action action) {
     String name = step.spec().nameOrEmpty();
+    // Any other write of a job runs it.
+    boolean skipsRun =
+        Stopped.is(step.spec())
+            && step.spec().isJob()
+            && Labels.policies(step.spec()).cron().isEmpty();
     if (action == Action.RETRY) {
       StackService.retry(draft, step.running().orElseThrow(), context);
     } else {
@@ -255,7 +282,7 @@ record ServicesWriter(
                   draft,
                   step.spec(),
                   wanted.logins().forImageOf(step.spec()),
-                  wanted.target().isPresent(),
+                  wanted.target().isPresent() || skipsRun,
                   context),
           refusal ->
               Remedies.ofService(
@@ -267,7 +294,7 @@ record ServicesWriter(
             == RestartCondition.NONE) {
       notes.add(Note.warning("service " + name + " is no job, so it runs again with its old spec"));
     }
-    if (wanted.target().isEmpty()) {
+    if (wanted.target().isEmpty() && !skipsRun) {
       step.running().flatMap(this::runningJobTask).ifPresent(task -> warnOfWait(name, task));
     }
     step.running().ifPresent(this::noteOwnNames);
@@ -275,7 +302,16 @@ record ServicesWriter(
         .map(Note::warning)
         .filter(note -> !notes.contains(note))
         .forEach(notes::add);
-    changes.add(new Change("service", name, action, step.fields(), step.stopped()));
+    List<Field> fields = new ArrayList<>(step.fields());
+    if (Stopped.is(step.spec())) {
+      fields.addFirst(
+          new Field(
+              "State",
+              Action.UPDATE,
+              Optional.empty(),
+              Optional.of(skipsRun ? "runs at the next start" : "stays stopped")));
+    }
+    changes.add(new Change("service", name, action, fields, step.stopped()));
   }
 
   /** The label changes with the replicas, and scaling must not restart tasks. */

@@ -76,7 +76,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
       boolean strict,
       List<String> useData,
       Optional<Long> failed,
-      Optional<GitHead> head) {}
+      Optional<GitHead> head,
+      boolean startsStopped) {}
 
   private final String name;
   private final Function<ClusterState, DesiredStack> wanted;
@@ -133,7 +134,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
             false,
             request.useData().orElse(List.of()),
             request.revision().isEmpty() ? request.from() : Optional.empty(),
-            Optional.empty()),
+            Optional.empty(),
+            request.startStopped().orElse(false)),
         codec);
   }
 
@@ -186,7 +188,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
     }
     next.values().ifPresent(values -> values.requireCurrent(draft.state()));
     Stack before = new FirstProtection(stored, next).apply(draft, context);
-    StackWriter.Written written = StackWriter.write(draft, context, before, next);
+    StackWriter.Written written =
+        StackWriter.write(draft, context, before, next, options.startsStopped());
     OlderCommit commits = new OlderCommit(before, options.head());
     commits.check(next, written.changes());
     Optional<Long> target = next.target().map(StackRevision::number);
@@ -251,7 +254,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
                 written.data(),
                 StackSpecs.registriesOf(next.services()),
                 consent.names(),
-                next.values().map(ValueUpdate::plan))));
+                next.values().map(ValueUpdate::plan),
+                Optional.of(written.stopped()).filter(names -> !names.isEmpty()))));
   }
 
   private void requireFits(ClusterState before, Draft draft) {

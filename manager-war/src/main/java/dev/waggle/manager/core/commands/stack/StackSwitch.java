@@ -71,6 +71,11 @@ public enum StackSwitch {
         }
       }
     }
+    KeptStops stops = KeptStops.of(stack, List.of(), chosen::containsKey);
+    stack.services().stream()
+        .filter(job -> this != STOP && Stopped.isDeferred(job.spec()))
+        .filter(job -> !stops.defers(job.spec()) && !reset.blocks(job))
+        .forEach(job -> chosen.put(job.name(), job));
     for (Service service : List.copyOf(chosen.values())) {
       boolean isNamed = named.contains(service.name());
       boolean isComplete =

@@ -20,9 +20,11 @@ import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackPlan.Action;
@@ -53,9 +55,15 @@ record StackWriter(
       int unchanged,
       List<Note> notes,
       List<String> leftOver,
-      List<StackPlan.DataLine> data) {}
+      List<StackPlan.DataLine> data,
+      List<String> stopped) {}
 
-  static Written write(Draft draft, DecisionContext context, Stack before, DesiredStack wanted) {
+  static Written write(
+      Draft draft,
+      DecisionContext context,
+      Stack before,
+      DesiredStack wanted,
+      boolean startsStopped) {
     StackWriter writer =
         new StackWriter(
             draft, context, before, wanted, new ArrayList<>(), new ArrayList<>(wanted.notes()));
@@ -69,7 +77,7 @@ record StackWriter(
     DeployPinner data = new DeployPinner(draft, context, before, wanted);
     data.prepare();
     List<String> leftOver = services.prune();
-    int unchanged = services.writeAll();
+    int unchanged = services.writeAll(KeptStops.of(before, wanted.services(), _ -> startsStopped));
     Stack after = new Stack(draft.state(), before.name());
     writer.notes.addAll(sites.check(after));
     writer.notes.addAll(sites.unreadableRules(after));
@@ -84,6 +92,15 @@ record StackWriter(
         new PlanDataSection(before, new Stack(draft.state(), before.name()), wanted, obstacles);
     writer.notes.addAll(lines.notes());
     writer.notes.addAll(data.sharingNotes());
+    List<String> stopped =
+        wanted.services().stream()
+            .map(ServiceSpec::nameOrEmpty)
+            .filter(name -> after.service(name).filter(one -> Stopped.is(one.spec())).isPresent())
+            .sorted()
+            .toList();
+    if (!stopped.isEmpty()) {
+      writer.notes.add(Note.info(Stopped.startAdvice(before.name(), stopped)));
+    }
     return new Written(
         writer.changes,
         unchanged,
@@ -93,7 +110,8 @@ record StackWriter(
                 leftOver.stream())
             .distinct()
             .toList(),
-        lines.lines());
+        lines.lines(),
+        stopped);
   }
 
   void writeNetwork(NetworkSpec spec) {

@@ -82,7 +82,9 @@ public final class CrashLoop implements Decider {
         old.bookkeeping().statusAppliedAtMillis() - old.bookkeeping().runningSinceMillis();
     boolean completed = old.state() == TaskState.COMPLETE;
     if (completed
-        && (delay.compareTo(PERIODIC_DELAY) >= 0 || ranMillis >= Failures.MIN_STEADY_MILLIS)) {
+        && (delay.compareTo(PERIODIC_DELAY) >= 0
+            || Workers.hasFinishedRound(state, old)
+            || ranMillis >= Failures.MIN_STEADY_MILLIS)) {
       return Optional.empty();
     }
     String why =

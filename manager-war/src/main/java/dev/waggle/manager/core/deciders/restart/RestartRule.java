@@ -36,12 +36,28 @@ public final class RestartRule {
     boolean allowed =
         switch (policy.conditionOrDefault()) {
           case NONE -> false;
-          case ON_FAILURE -> task.state() != TaskState.COMPLETE;
-          case ANY -> !DesiredState.isJobDone(task);
+          case ON_FAILURE -> task.state() != TaskState.COMPLETE || endedWithMachine(state, task);
+          case ANY ->
+              !DesiredState.isJobDone(task)
+                  && !(isTriedOnce(policy, isCronTask(state, task)) && hasStarted(task));
         };
     return allowed
         && (costsNoAttempt(state, task)
             || hasAttemptsLeft(policy, maxAttempts(state, task), task, slot, nowMillis));
+  }
+
+  /** A machine that shuts down may signal the containers before it stops their engine. */
+  private static boolean endedWithMachine(ClusterState state, Task task) {
+    return task.jobIteration().isEmpty()
+        && DesiredState.isWanted(task)
+        && task.nodeId().filter(node -> NodeConditions.isShuttingDown(state, node)).isPresent();
+  }
+
+  /** As under cron, a run that has begun is not repeated unasked: it may have sent its mails. */
+  public static boolean isTriedOnce(RestartPolicy policy, boolean isCron) {
+    return isCron
+        && policy.conditionOrDefault() == RestartCondition.ANY
+        && policy.maxAttemptsOrZero() == 0;
   }
 
   /** Whether the task must be replaced through no fault of its own, as in a drain or a reboot. */

@@ -6,6 +6,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Reason;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.Runs;
 import dev.waggle.model.task.Failures;
@@ -33,7 +34,9 @@ public record RevisionRuns(Stack stack, StackRevision newest) {
             && !changed.isEmpty()
             && changed.stream()
                 .map(service -> StackReport.rollout(stack, service).progress())
-                .allMatch(part -> part.ready() == 0 && part.state() != Rollout.CONVERGED);
+                .allMatch(part ->
+                    part.ready() == 0
+                        && (part.state() != Rollout.CONVERGED || part.has(Reason.STOPPED)));
     return with(new Runs(nowhere, newest.runsOrDefault().onNewData())).withState(state);
   }
 

@@ -61,7 +61,13 @@ public record RolloutScope(Stack stack) {
   /** A revision that is good waits for nothing. One of an older manager waits for all. */
   public boolean awaits(String service) {
     return stack.newest().filter(StackRevision::hasConverged).isEmpty()
+        && !leavesStopped(service)
         && (baseline().isEmpty() || isChanged(service));
+  }
+
+  /** Whether the service's new spec runs only after a person's start. */
+  boolean leavesStopped(String service) {
+    return baseline().flatMap(Baseline::stopped).orElse(List.of()).contains(service);
   }
 
   boolean awaits(Part part) {

@@ -124,7 +124,9 @@ public final class StackReport {
                 : stack.service(name).map(service -> rollout(stack, service).progress()).stream())
         // A stopped service cannot show that its spec works.
         .map(part ->
-            revision.isRollingOut() && part.has(Reason.STOPPED)
+            revision.isRollingOut()
+                    && part.has(Reason.STOPPED)
+                    && !RolloutScope.of(stack).leavesStopped(part.name())
                 ? overtaken(part.id(), part.name(), 0, 0, "it was stopped")
                 : part)
         .toList();

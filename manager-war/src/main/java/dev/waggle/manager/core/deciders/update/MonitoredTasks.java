@@ -3,6 +3,7 @@ package dev.waggle.manager.core.deciders.update;
 import dev.waggle.manager.core.deciders.orchestrator.ServingRelease;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.restart.Workers;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
@@ -253,6 +254,7 @@ record MonitoredTasks(
     MonitorPeriod monitorPeriod = monitorPeriodOf(task);
     return monitorPeriod.endedAtMillis().isPresent()
         && !isDone(state, task)
+        && !Workers.hasFinishedRound(state, task)
         && monitorPeriod.endedAtMillis().getAsLong() - rules.monitorMillis()
             <= regularPassMillis(task, firstStart);
   }

@@ -176,6 +176,9 @@ public record ServiceDetail(
         ", after "
             + Words.time(policy.delayOrDefault())
             + (attempts == 0 ? "" : ", at most " + Words.count(attempts, "time"));
+    if (RestartRule.isTriedOnce(policy, service.cron().isPresent())) {
+      return "never";
+    }
     return switch (policy.conditionOrDefault()) {
       case NONE -> "never";
       case ON_FAILURE -> "on failure" + how;

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.orchestrator.TaskStaleness;
 import dev.waggle.manager.core.deciders.restart.CrashLoop;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.restart.Workers;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
 import dev.waggle.manager.core.rules.text.TaskErrors;
@@ -102,6 +103,7 @@ public final class SpecSlots {
     return (service.isUpdatePaused()
             ? UpdateRetry.isDone(state, task)
             : RestartRule.hasCompletedAsIntended(state, task))
+        || Workers.hasFinishedRound(state, task)
         || (task.state() == TaskState.COMPLETE
             && RestartRule.hasEndedByItself(task)
             && service

@@ -51,8 +51,9 @@ final class StopRules {
       case CREATE, REPLACE_SECRET, AUTOSCALE, AUTO_ROLLBACK -> next;
       // A job may have been run by hand since its stop.
       case STOP_OR_START -> isStopped ? stop(write, next) : start(write, next);
+      // A deferred job's earlier run may finish.
       case UPDATE, ADJUST, ROLLBACK, STACK_ROLLBACK ->
-          isStopped == Stopped.is(write.before().spec())
+          isStopped == Stopped.is(write.before().spec()) || Stopped.isDeferred(next.spec())
               ? next
               : isStopped ? stop(write, next) : start(write, next);
     };

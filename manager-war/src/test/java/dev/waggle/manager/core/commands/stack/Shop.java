@@ -97,6 +97,9 @@ public final class Shop {
   /** Whether each request has {@code --no-prune}. */
   public boolean noPrune;
 
+  /** Whether a person confirms the plans. */
+  public boolean attended = true;
+
   public final Map<String, String> files =
       new TreeMap<>(Map.of("key.txt", "first-key", ".env", "TOKEN=first-token"));
 
@@ -188,7 +191,8 @@ public final class Shop {
     Map<String, Payload> sent = new TreeMap<>(Map.of("compose.yaml", bytes(yaml)));
     files.forEach((path, text) -> sent.put(path, bytes(text)));
     return DeployRequest.of(KeptSource.NONE.source().withFiles(sent))
-        .withNoPrune(Optional.of(true).filter(_ -> noPrune));
+        .withNoPrune(Optional.of(true).filter(_ -> noPrune))
+        .withStartStopped(Optional.of(attended));
   }
 
   public static Payload bytes(String text) {
@@ -271,7 +275,9 @@ public final class Shop {
     return submit(
             new StackRollback(
                     stack(),
-                    EngineJson.api().fromJson(json, RollbackRequest.class),
+                    EngineJson.api()
+                        .fromJson(json, RollbackRequest.class)
+                        .withStartStopped(Optional.of(attended)),
                     Optional.empty(),
                     disks)
                 .command())

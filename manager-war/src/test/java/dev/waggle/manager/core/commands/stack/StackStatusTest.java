@@ -397,7 +397,7 @@ class StackStatusTest {
     String file =
         """
         services:
-          seed: {image: seed, %s}
+          seed: {image: seed, scale: 1, %s}
           db: {image: db, deploy: {placement: {constraints: [node.labels.a==b]}}}
           web: {image: web, depends_on: {db: {%s}}}
         """;

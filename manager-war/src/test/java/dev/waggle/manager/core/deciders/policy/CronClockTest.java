@@ -100,7 +100,9 @@ class CronClockTest {
   @Test
   void a_broken_run_ends_after_four_tries_and_is_paused_until_the_next() {
     world.deploy(
-        spec(service("job").job(1, 1).restartWindow(Duration.ofSeconds(5)), "cron=1,10 * * * *"));
+        spec(
+            service("job").job(1, 1).restart("on-failure").restartWindow(Duration.ofSeconds(5)),
+            "cron=1,10 * * * *"));
     world.pass(60);
     for (int tries = 0; tries < 4; tries++) {
       world.pass(10);

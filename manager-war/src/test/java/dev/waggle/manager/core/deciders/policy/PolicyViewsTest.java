@@ -234,6 +234,10 @@ class PolicyViewsTest {
     world.deploy(spec(service("report").job(1, 1), "cron=@daily"));
 
     assertThat(view(world.state(), "report").detail().facts())
+        .contains(new ServiceDetail.Fact("Restarts", "never"));
+
+    world.deploy(spec(service("report").job(1, 1).restart("on-failure"), "cron=@daily"));
+    assertThat(view(world.state(), "report").detail().facts())
         .contains(new ServiceDetail.Fact("Restarts", "on failure, after 5 s, at most 3 times"));
   }
 
