@@ -41,6 +41,7 @@ class DocumentationTest {
           "Record",
           "Rules",
           "Set",
+          "StartStopped",
           "Stopping",
           "UseData",
           "DoNotReuse",

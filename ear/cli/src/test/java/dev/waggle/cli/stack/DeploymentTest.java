@@ -43,6 +43,29 @@ class DeploymentTest {
   }
 
   @Test
+  void only_a_plan_that_a_person_has_seen_starts_what_is_stopped() {
+    user.answer("defaults", json(200, "{'Dialect':'compose','Kept':{}}"));
+    user.onTerminal = true;
+    user.input = "y\n";
+    for (String line : List.of("deploy", "deploy --check c1", "deploy --yes")) {
+      assertThat(user.type(line)).as(user.err).isZero();
+      assertThat(user.deploys().getFirst().startStopped().isPresent())
+          .as(line)
+          .isEqualTo(!line.endsWith("--yes"));
+    }
+  }
+
+  @Test
+  void the_last_line_names_what_stays_stopped() {
+    user.answer(
+        "plan", json(200, "{'Stack':{'Dialect':'compose','Check':'c1','Stopped':['shop_web']}}"));
+
+    assertThat(user.type("deploy --quiet")).isZero();
+    assertThat(user.err)
+        .endsWith("shop_web stays stopped: run \"waggle stack start --stack shop shop_web\"\n");
+  }
+
+  @Test
   void a_short_election_prints_nothing() {
     user.pause = Duration.ofMillis(500);
     user.answer("export", NO_LEADER, Session.json(200, "{}"));

@@ -2,7 +2,9 @@ package dev.waggle.manager.core.commands.stackvalues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.commands.stack.StackSwitch;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.values.Assignment;
 import java.util.List;
@@ -11,6 +13,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ValueOrdersTest extends Team {
+  @Test
+  void a_new_value_starts_no_stopped_service() {
+    shop.world.submit(StackSwitch.STOP.command("shop", new ServiceNames(List.of("shop_web"))));
+    shop.world.pass(10);
+
+    assertThat(anna.set(Assignment.set("PAY", "live-2"))).isTrue();
+    shop.converge();
+    assertThat(shop.world.running("shop_web")).isEmpty();
+    assertThat(env("web")).contains("PAY=live-2");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {"plain", "a b #c", "pa$word", "${PAY}", "it's \"x\" \\n $a", "two\nlines", " ü "})

@@ -69,6 +69,16 @@ class RestartRuleTest {
   }
 
   @Test
+  void an_exit_with_0_while_the_machine_shuts_down_is_no_end() {
+    ClusterState state =
+        clusterWith(
+            node("n1").message(FrozenText.NODE_SHUTTING_DOWN.text()),
+            service("web").restart("on-failure"),
+            ended(TaskState.COMPLETE).named("t1").on("n1"));
+    assertThat(rule.mayRestart(state, find(state, "t1"), tasks(state, "web"), NOW)).isTrue();
+  }
+
+  @Test
   void condition_none_never_restarts() {
     ServiceFixture web = service("web").restart("none");
     assertThat(mayRestart(web, ended(TaskState.FAILED))).isFalse();
