@@ -225,7 +225,14 @@ public record StackFiles(
   /** Queries the registries and nodes, which may take seconds. */
   public DesiredStack desired(HostEngine engine, NodeDisks disks, ImageFiles images) {
     DesiredStack wanted = wanted(engine, disks, _ -> true);
-    new UnappliedSettings(stack, this::deployedFiles).check(wanted);
+    new UnappliedSettings(
+            stack,
+            () ->
+                deployedFiles().stream()
+                    .flatMap(files -> files.specs().networks().stream())
+                    .map(NetworkTranslator::spec)
+                    .toList())
+        .check(wanted);
     return new HidingVolumes(stack, images, disks).applyTo(wanted);
   }
 

@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.compose.LoadedStack;
-import dev.waggle.manager.adapter.rest.network.NetworkTranslator;
 import dev.waggle.manager.core.commands.data.deploy.Specs;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -29,9 +27,9 @@ import java.util.stream.Stream;
  * Refuses a new or changed setting that cannot be applied, if its absence does harm. One that the
  * deployed files have already stays a warning.
  *
- * @param deployedFiles loads them; empty if no revision has any
+ * @param deployedNetworks loads those of the deployed files
  */
-public record UnappliedSettings(Stack stack, Supplier<Optional<LoadedStack>> deployedFiles) {
+public record UnappliedSettings(Stack stack, Supplier<List<NetworkSpec>> deployedNetworks) {
   private record Storage(String driver, Map<String, String> options) {}
 
   public void check(DesiredStack wanted) {
@@ -54,9 +52,7 @@ public record UnappliedSettings(Stack stack, Supplier<Optional<LoadedStack>> dep
         .forEach(network -> {
           List<String> unmet = unmet(asked, network.spec());
           if (!unmet.isEmpty()) {
-            deployedFiles.get().stream()
-                .flatMap(files -> files.specs().networks().stream())
-                .map(NetworkTranslator::spec)
+            deployedNetworks.get().stream()
                 .filter(old -> old.nameOrEmpty().equals(name))
                 .forEach(old -> unmet.removeAll(unmet(old, network.spec())));
           }
