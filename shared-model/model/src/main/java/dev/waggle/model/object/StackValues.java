@@ -9,6 +9,7 @@ import dev.waggle.model.values.StackValue;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A stack's values. They outlive its revisions and its services.
@@ -43,7 +44,9 @@ public record StackValues(
     pending = List.copyOf(pending);
     undo = List.copyOf(undo);
     replaced = List.copyOf(replaced);
-    committed = Copies.of(committed);
+    Map<String, Map<String, String>> copy = new TreeMap<>(committed);
+    copy.replaceAll((_, digests) -> Copies.of(digests));
+    committed = Copies.of(copy);
   }
 
   public static StackValues none(String stack) {

@@ -26,6 +26,7 @@ public record Baseline(
     changed = List.copyOf(changed);
     missing = Copies.of(missing);
     ports = ports.map(List::copyOf);
+    stopped = stopped.map(List::copyOf);
   }
 
   public boolean awaits(PortConfig port) {

@@ -9,6 +9,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,6 +41,7 @@ record RestartNotes(Stack before, Stack after) {
             || before.state().tasksOf(service.id()).stream()
                 .anyMatch(task ->
                     DesiredState.isWanted(task)
+                        && task.state() == TaskState.RUNNING
                         && new TaskData(after.state(), task).isSoleWriter()));
   }
 
