@@ -144,8 +144,8 @@ final class PlanOptions extends ComposeOptions {
             .withCheckout(project.checkout())
             .withSet(orders.isEmpty() ? Optional.empty() : Optional.of(orders))
             .withImagesFrom(imagesFrom)
-            .withShareSecrets(Optional.of(true).filter(_ -> shareSecrets && isCurrent))
-            .withNoPrune(Optional.of(true).filter(_ -> noPrune && isCurrent))
+            .withShareSecrets(shareSecrets && isCurrent ? Optional.of(true) : Optional.empty())
+            .withNoPrune(noPrune && isCurrent ? Optional.of(true) : Optional.empty())
             .withHead(
                 isCurrent && serviceToRun.isEmpty()
                     ? GitCommit.head(new Git(call.caller(), project.directory()), allowOlder)

@@ -78,8 +78,8 @@ record SiteFollower(StackApi api, Terminal terminal, Consumer<String> progress) 
     check
         .unchecked()
         .ifPresent(names ->
-            terminal.printErr(
-                "warning: only the start of %s was checked: add a healthcheck to the file"
+            terminal.printWarning(
+                "only the start of %s was checked: add a healthcheck to the file"
                     .formatted(Words.names(names))));
     return Exit.DONE;
   }

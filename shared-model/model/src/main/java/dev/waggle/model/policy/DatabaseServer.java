@@ -49,8 +49,10 @@ public final class DatabaseServer {
    * @param nodesShare whether all nodes see one copy of a local volume or path
    */
   public static Optional<String> secondServer(ServiceSpec spec, boolean nodesShare) {
+    if (DataPolicy.of(spec).maxTasks() <= 1) {
+      return Optional.empty();
+    }
     return files(spec.taskTemplateOrEmpty())
-        .filter(mount -> DataPolicy.of(spec).maxTasks() > 1)
         .filter(mount -> nodesShare || isEverywhere(mount) || mayShareNode(spec))
         .map(mount ->
             "a second database server on %s would corrupt its files: set replicas to 1, and remove any autoscaling or global mode. For a cluster, give each replica its own volume, with {{.Task.Slot}} in the volume's name"

@@ -169,11 +169,14 @@ public record DataScan(
 
   /** A single replica's last task, if it has anonymous volumes that would end with it. */
   public static Optional<Task> unprotectedTask(Stack stack, Service service) {
+    if (!service.spec().isReplicated()
+        || Stopped.replicas(service.spec()) > 1
+        || service.policies().volumeRules().keepsAnonymous().isPresent()) {
+      return Optional.empty();
+    }
     return stack
         .state()
         .streamTasksOf(service.id())
-        .filter(_ -> service.spec().isReplicated() && Stopped.replicas(service.spec()) <= 1)
-        .filter(_ -> service.policies().volumeRules().keepsAnonymous().isEmpty())
         .filter(task -> new TaskData(stack.state(), task).hasRun())
         .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
         .filter(task -> task.anonymousVolumes().stream().anyMatch(AnonymousVolumes::isEngineName));

@@ -70,7 +70,12 @@ public record Dependencies(
             (unwritten.contains(name)
                     ? duringDeploy(name)
                     : rolledBack(name, service)
-                        .or(() -> of(name).filter(_ -> !crashedBefore(name, service)))
+                        .or(() ->
+                            of(name)
+                                .flatMap(unready ->
+                                    crashedBefore(name, service)
+                                        ? Optional.empty()
+                                        : Optional.of(unready)))
                         .or(() -> heldSpec(name))
                         .or(() -> outdatedRun(name)))
                 .stream())

@@ -103,7 +103,7 @@ public record PortWait(Task task, PortConfig port, long endMillis, boolean isOve
         part.ready(),
         part.wanted(),
         text + (isOver ? advice : " yet"),
-        Optional.of(task.key()).filter(_ -> isOver));
+        isOver ? Optional.of(task.key()) : Optional.empty());
   }
 
   /** The endpoint has the numbers that the manager has chosen. */

@@ -133,11 +133,9 @@ public record Stack(ClusterState state, String name) {
       return Optional.of(revision);
     }
     long from =
-        revision
-            .summary()
-            .target()
-            .filter(_ -> !revision.leftOver().contains(service))
-            .orElse(revision.number() - 1);
+        revision.leftOver().contains(service)
+            ? revision.number() - 1
+            : revision.summary().target().orElse(revision.number() - 1);
     return revisions().stream()
         .filter(one -> one.number() <= from)
         .findFirst()

@@ -39,10 +39,11 @@ final class Routers {
   private void add(Service service) {
     TraefikLabels labels = TraefikLabels.of(service.spec());
     keys.addAll(labels.labels().keySet());
-    service
-        .stack()
-        .filter(_ -> !labels.labels().isEmpty())
-        .ifPresent(stack -> byStack.computeIfAbsent(stack, _ -> new ArrayList<>()).add(labels));
+    if (!labels.labels().isEmpty()) {
+      service
+          .stack()
+          .ifPresent(stack -> byStack.computeIfAbsent(stack, _ -> new ArrayList<>()).add(labels));
+    }
     for (var text : labels.rules().entrySet()) {
       long priority =
           labels

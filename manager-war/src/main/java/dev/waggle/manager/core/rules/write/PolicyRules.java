@@ -106,10 +106,12 @@ public final class PolicyRules {
           // What these write has passed before, and the orchestrator starts no second server.
           case REPLACE_SECRET, AUTOSCALE, STOP_OR_START, AUTO_ROLLBACK -> false;
         };
+    if (!isChecked) {
+      return Verdict.accepted(next);
+    }
     Optional<ServiceSpec> before =
         write.draft().base().services().get(next.id()).map(Service::spec);
     return DataWriters.furtherServer(before, next.spec(), false)
-        .filter(_ -> isChecked)
         .map(why -> Verdict.<Service>refused(Rejection.badParameter(why)))
         .orElseGet(() -> Verdict.accepted(next));
   }

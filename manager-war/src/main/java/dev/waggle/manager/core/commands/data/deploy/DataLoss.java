@@ -98,7 +98,10 @@ record DataLoss(Stack before, Stack after, DesiredStack wanted, DataHistory hist
 
   /** An anonymous volume has its service's name, so it does not follow a renamed one. */
   private Stream<Write> anonymous(String name, Optional<Service> same) {
-    return before.service(name).filter(_ -> same.isEmpty()).stream()
+    if (same.isPresent()) {
+      return Stream.empty();
+    }
+    return before.service(name).stream()
         .flatMap(old ->
             VolumePins.of(before.state()).pinnedData(old, 1).stream()
                 .filter(data -> AnonymousVolumes.serviceOf(data.source()).isPresent())
