@@ -24,7 +24,9 @@ class HelpTest {
     for (String name : Waggle.commandsIn("")) {
       CommandSpec command = Waggle.model(name);
       assertThat(page).contains(".SS waggle " + name).contains("Examples:\n  waggle " + name);
-      command.options().forEach(option -> assertThat(page).contains(option.names()));
+      command.options().stream()
+          .filter(option -> !option.hidden())
+          .forEach(option -> assertThat(page).contains(option.names()));
     }
   }
 
@@ -48,14 +50,14 @@ class HelpTest {
     "settings cl, cleanup= cleanup-after=",
     "settings ip, ipv6=",
     "settings grace = 9s rebalance =, on off",
-    "explain --, --data-dir --nodes --rebalance",
+    "explain --, --data-dir --env --nodes --rebalance",
     "stack '', config plan deploy rollback stop start restart down history export env logs exec run ls ps services rm",
     "stack env '', ls get set unset pull",
     "stack deploy -c some, somefile something",
     "stack deploy --on, --only",
     "stack plan --ex, --exit-code",
     "stack deploy --resolve-image n, never",
-    "top web --, --data-dir --json --limit --node --sort --stack --watch",
+    "top web --, --data-dir --env --json --limit --node --sort --stack --watch",
     "site '', ls",
     "site ls --, --data-dir --format",
     "volume '', ls move rm reset reuse",
