@@ -3,7 +3,7 @@ package dev.waggle.cli;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.Subcommand;
-import dev.waggle.cli.stack.ContainerCommand;
+import dev.waggle.cli.stack.run.ContainerCommand;
 import dev.waggle.model.meta.Spelling;
 import java.lang.reflect.Field;
 import java.util.Collection;

@@ -1,6 +1,7 @@
 package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.BuiltImages;
 import dev.waggle.model.policy.Labels;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The options that say which services a plan or deploy builds, and where. */
-final class BuildOptions {
+public final class BuildOptions {
   private static final String HOST_OR_DIGEST = "(localhost|[^/]*[.:A-Z][^/]*)/.*|.*@.*";
 
   @Option(names = "--no-build")
@@ -30,7 +31,7 @@ final class BuildOptions {
   boolean fromRegistry;
 
   @Option(names = "--build-on", paramLabel = "client|manager")
-  Optional<String> buildOn = Optional.empty();
+  public Optional<String> buildOn = Optional.empty();
 
   private final Set<String> chosen = new HashSet<>();
   private Optional<Map<String, ServiceSpec>> deployed = Optional.empty();

@@ -2,6 +2,10 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.stack.api.Exit;
+import dev.waggle.cli.stack.api.StackApi;
+import dev.waggle.cli.stack.checkout.ComposeOptions;
+import dev.waggle.cli.stack.checkout.Project;
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.json.EngineJson;
@@ -36,7 +40,7 @@ public final class ConfigCommand extends StackCommand {
       List<Note> notes) {}
 
   @Override
-  int run(Invocation call, StackApi api) {
+  protected int run(Invocation call, StackApi api) {
     Terminal terminal = call.terminal();
     Project project = new Project(options, call.caller(), terminal.in());
     Dialect dialect = options.dialectOr(Dialect.COMPOSE);

@@ -4,6 +4,8 @@ import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.image.ImageBuilder;
 import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.cli.local.GitCommit;
+import dev.waggle.cli.stack.api.StackApi;
+import dev.waggle.cli.stack.checkout.Project;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +22,7 @@ public final class DeployCommand extends StackCommand.WithLogins {
   Duration gitLimit = Duration.ofSeconds(1);
 
   @Override
-  int run(Invocation call, StackApi api) {
+  protected int run(Invocation call, StackApi api) {
     onFailure.check(rollout);
     Optional<DockerLogins> logins = registryAuth.logins(call);
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), rollout.quiet)) {

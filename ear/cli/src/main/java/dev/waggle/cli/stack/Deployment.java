@@ -3,6 +3,10 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.local.DockerLogins;
+import dev.waggle.cli.stack.api.Exit;
+import dev.waggle.cli.stack.api.StackApi;
+import dev.waggle.cli.stack.checkout.CheckoutRecords;
+import dev.waggle.cli.stack.rollout.RolloutFollower;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.RevisionSummary;
@@ -22,7 +26,7 @@ import java.util.stream.Stream;
  * it and follows the rollout. A plan's check is its checksum: the swarm refuses a write whose check
  * is stale.
  */
-record Deployment(
+public record Deployment(
     String stack,
     RolloutOptions options,
     StackApi api,
@@ -64,7 +68,7 @@ record Deployment(
         terminal);
   }
 
-  int setValues(ValuesRequest request, OnFailure onFailure) {
+  public int setValues(ValuesRequest request, OnFailure onFailure) {
     ValuesRequest withLogins =
         request
             .withRegistryAuth(logins.map(all -> all.of(registries("values/plan", request))))

@@ -3,6 +3,7 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.DockerCli;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
@@ -39,7 +40,7 @@ public abstract class DockerStackCommand extends StackCommand {
   }
 
   @Override
-  int run(Invocation call, StackApi api) {
+  protected int run(Invocation call, StackApi api) {
     List<String> docker = new ArrayList<>(List.of(model.name().split(" ")));
     for (OptionSpec option : model.options()) {
       if (option.longestName().matches("--(format|filter|quiet|no-.*|detach)")) {
@@ -108,7 +109,8 @@ public abstract class DockerStackCommand extends StackCommand {
     /** As in Compose, "ps web" lists a service, unless a stack has that name. */
     @Override
     List<String> stacks(Invocation call, StackApi api) {
-      if (name.filter(word -> word.matches(PATH_SAFE) && api.status(word).isEmpty()).isPresent()) {
+      if (name.filter(word -> word.matches(StackApi.PATH_SAFE) && api.status(word).isEmpty())
+          .isPresent()) {
         Optional<String> own =
             stack.environment().isPresent()
                 ? Optional.of(stack.name(call, api))
@@ -154,7 +156,7 @@ public abstract class DockerStackCommand extends StackCommand {
     @Override
     List<String> remarks(StackApi api, List<String> stacks) {
       String stack = stacks.getFirst();
-      if (!isTable() || !filters.isEmpty() || !stack.matches(PATH_SAFE)) {
+      if (!isTable() || !filters.isEmpty() || !stack.matches(StackApi.PATH_SAFE)) {
         return List.of();
       }
       return api.status(stack).stream()

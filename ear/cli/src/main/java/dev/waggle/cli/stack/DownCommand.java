@@ -3,6 +3,8 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.stack.api.Exit;
+import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
@@ -43,7 +45,7 @@ public final class DownCommand extends StackCommand.WithTimeout {
   boolean orphans;
 
   @Override
-  int run(Invocation call, StackApi api) {
+  protected int run(Invocation call, StackApi api) {
     Terminal terminal = call.terminal();
     String name = stack.name(call, api);
     api.call("GET", Paths.SETTINGS, ""); // fails at Docker's own swarm, whose stacks are not meant

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.stack.api.Exit;
+import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.RevisionChanges;
 import dev.waggle.model.stack.RevisionSummary;
@@ -23,7 +25,7 @@ public final class HistoryCommand extends StackCommand {
   @Mixin final StackChoice choice = new StackChoice();
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "NAME")
-  @Matches(regex = NAME, expected = "a name from \"waggle stack ls\"")
+  @Matches(regex = StackApi.NAME, expected = "a name from \"waggle stack ls\"")
   Optional<String> name = Optional.empty();
 
   @Option(names = "--format", paramLabel = "text|json")
@@ -33,7 +35,7 @@ public final class HistoryCommand extends StackCommand {
   boolean changes;
 
   @Override
-  int run(Invocation call, StackApi api) {
+  protected int run(Invocation call, StackApi api) {
     String stack = choice.name(call, api, name);
     Terminal terminal = call.terminal();
     String json = api.get(stack, changes && format.equals("json") ? CHANGES : "revisions");

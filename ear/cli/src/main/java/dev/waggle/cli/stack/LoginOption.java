@@ -6,11 +6,11 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Whether a request carries the user's registry logins. */
-final class LoginOption {
+public final class LoginOption {
   @Option(names = "--with-registry-auth")
   boolean isSet;
 
-  Optional<DockerLogins> logins(Invocation call) {
+  public Optional<DockerLogins> logins(Invocation call) {
     return isSet ? Optional.of(new DockerLogins(call)) : Optional.empty();
   }
 }

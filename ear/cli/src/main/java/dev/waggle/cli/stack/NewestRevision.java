@@ -1,5 +1,6 @@
 package dev.waggle.cli.stack;
 
+import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.model.stack.RevisionSummary;
 import java.util.List;
 import java.util.Optional;

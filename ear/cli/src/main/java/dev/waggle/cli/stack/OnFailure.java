@@ -4,14 +4,14 @@ import dev.waggle.cli.command.Failure;
 import picocli.CommandLine.Option;
 
 /** What a deploy does when its rollout fails. */
-final class OnFailure {
+public final class OnFailure {
   @Option(names = "--rollback-on-failure")
   boolean always;
 
   @Option(names = "--no-rollback-on-failure")
   boolean never;
 
-  void check(RolloutOptions rollout) {
+  public void check(RolloutOptions rollout) {
     Failure.require(
         !(always && never), "use only one of --rollback-on-failure and --no-rollback-on-failure");
     Failure.require(

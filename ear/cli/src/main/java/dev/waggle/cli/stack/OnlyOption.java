@@ -1,6 +1,7 @@
 package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.stack.checkout.Project;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackName;

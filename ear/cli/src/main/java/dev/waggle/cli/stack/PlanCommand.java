@@ -3,6 +3,8 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.image.ImageBuilder;
+import dev.waggle.cli.stack.api.Exit;
+import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.model.stack.DeployRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +21,7 @@ public final class PlanCommand extends StackCommand.WithLogins {
   boolean exitCode;
 
   @Override
-  int run(Invocation call, StackApi api) {
+  protected int run(Invocation call, StackApi api) {
     Terminal terminal = call.terminal();
     PlanOptions.Request request;
     try (ImageBuilder builder = new ImageBuilder(call, api.connection(), false)) {

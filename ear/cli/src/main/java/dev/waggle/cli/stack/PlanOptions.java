@@ -9,6 +9,13 @@ import dev.waggle.cli.image.ImageBuilder;
 import dev.waggle.cli.local.DockerLogins;
 import dev.waggle.cli.local.Git;
 import dev.waggle.cli.local.GitCommit;
+import dev.waggle.cli.stack.api.StackApi;
+import dev.waggle.cli.stack.checkout.ComposeOptions;
+import dev.waggle.cli.stack.checkout.DigestReader;
+import dev.waggle.cli.stack.checkout.DirectoryReader;
+import dev.waggle.cli.stack.checkout.KeptValues;
+import dev.waggle.cli.stack.checkout.PrivateInputs;
+import dev.waggle.cli.stack.checkout.Project;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.compose.convert.Build;
 import dev.waggle.model.stack.ClientDirectory;
@@ -30,7 +37,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of both plan and deploy, and the request that follows from them. */
-final class PlanOptions extends ComposeOptions {
+public final class PlanOptions extends ComposeOptions {
   @Mixin final OnlyOption only = new OnlyOption();
 
   /** Every deploy keeps. A leader of 0.6 does not, so it is refused with this. */
@@ -44,7 +51,7 @@ final class PlanOptions extends ComposeOptions {
   List<String> set = new ArrayList<>();
 
   @Option(names = "--images-from", paramLabel = "STACK")
-  @Matches(regex = StackCommand.NAME, expected = "a name from \"waggle stack ls\"")
+  @Matches(regex = StackApi.NAME, expected = "a name from \"waggle stack ls\"")
   Optional<String> imagesFrom = Optional.empty();
 
   @Option(names = "--share-secrets")
@@ -60,21 +67,21 @@ final class PlanOptions extends ComposeOptions {
   boolean allowOlder;
 
   @Option(names = "--resolve-image", paramLabel = "always|changed|never")
-  Optional<String> resolveImage = Optional.empty();
+  public Optional<String> resolveImage = Optional.empty();
 
   /** Command lines of 0.6 have it, and only its leaders read it. */
   @Option(names = "--rules", paramLabel = "1|2", hidden = true)
   Optional<String> rules = Optional.empty();
 
-  @Mixin final BuildOptions builds = new BuildOptions();
+  @Mixin public final BuildOptions builds = new BuildOptions();
 
   /** For a run: the one service that needs its image. */
-  Optional<String> serviceToRun = Optional.empty();
+  public Optional<String> serviceToRun = Optional.empty();
 
   /**
    * @param beforeBuild empty if nothing was built
    */
-  record Request(String stack, DeployRequest body, Optional<NewestRevision> beforeBuild) {}
+  public record Request(String stack, DeployRequest body, Optional<NewestRevision> beforeBuild) {}
 
   Project project(Invocation call) {
     Failure.require(
@@ -88,7 +95,7 @@ final class PlanOptions extends ComposeOptions {
     return new Project(this, call.caller(), call.terminal().in());
   }
 
-  Request load(
+  public Request load(
       Project project,
       Invocation call,
       StackApi api,
@@ -199,7 +206,8 @@ final class PlanOptions extends ComposeOptions {
         .toList();
   }
 
-  static void keep(Project project, StackDefaults defaults, Dialect dialect, boolean isRequired) {
+  public static void keep(
+      Project project, StackDefaults defaults, Dialect dialect, boolean isRequired) {
     if (defaults.kept().isPresent()) {
       project.keep(defaults.kept().get(), dialect);
     } else if (isRequired || !project.environment().isEmpty()) {
@@ -236,7 +244,7 @@ final class PlanOptions extends ComposeOptions {
   private void refuseService(String typed, Project project, StackApi api) {
     String own = project.load(Optional.empty(), dialectOr(Dialect.COMPOSE)).name();
     if (!own.equals(typed)
-        && own.matches(StackCommand.PATH_SAFE)
+        && own.matches(StackApi.PATH_SAFE)
         && api.status(typed).isEmpty()
         && api.status(own).isPresent()) {
       throw new Failure(
@@ -247,7 +255,7 @@ final class PlanOptions extends ComposeOptions {
 
   private String nameOf(Project project, Terminal terminal) {
     LoadedStack loaded = project.load(Optional.empty(), dialectOr(Dialect.COMPOSE));
-    if (!loaded.name().matches(StackCommand.PATH_SAFE)) {
+    if (!loaded.name().matches(StackApi.PATH_SAFE)) {
       report(loaded, terminal);
       throw Failure.usage("give the stack a name, like shop");
     }

@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
+import dev.waggle.cli.stack.api.StackApi;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,7 +17,7 @@ public final class RollbackCommand extends StackCommand.WithLogins {
   @Mixin final StackChoice choice = new StackChoice();
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "NAME")
-  @Matches(regex = NAME, expected = "a name from \"waggle stack ls\"")
+  @Matches(regex = StackApi.NAME, expected = "a name from \"waggle stack ls\"")
   Optional<String> name = Optional.empty();
 
   @Parameters(index = "1", arity = "0..1", paramLabel = "REVISION")
@@ -24,7 +25,7 @@ public final class RollbackCommand extends StackCommand.WithLogins {
   Optional<String> revision = Optional.empty();
 
   @Override
-  int run(Invocation call, StackApi api) {
+  protected int run(Invocation call, StackApi api) {
     // In "rollback 3" the number is a revision, unless a stack has that name.
     boolean isRevision =
         revision.isEmpty()

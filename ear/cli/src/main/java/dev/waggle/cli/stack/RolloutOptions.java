@@ -7,7 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options of the commands that start a rollout. */
-final class RolloutOptions {
+public final class RolloutOptions {
   @Option(names = "--check", paramLabel = "CHECK")
   Optional<String> check = Optional.empty();
 
@@ -15,7 +15,7 @@ final class RolloutOptions {
       names = {"-m", "--message"},
       paramLabel = "TEXT")
   @Matches(regex = "(?s).*", expected = "a value")
-  Optional<String> message = Optional.empty();
+  public Optional<String> message = Optional.empty();
 
   @Option(names = {"-y", "--yes"})
   boolean yes;

@@ -4,6 +4,9 @@ import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Matches;
+import dev.waggle.cli.stack.api.StackApi;
+import dev.waggle.cli.stack.checkout.ComposeOptions;
+import dev.waggle.cli.stack.checkout.Project;
 import dev.waggle.compose.LoadedStack;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.object.Service;
@@ -25,7 +28,7 @@ import picocli.CommandLine.Option;
 /** The options that name a deployed stack. By default it is the one that a deploy would write. */
 public final class StackChoice {
   @Option(names = "--stack", paramLabel = "NAME")
-  @Matches(regex = StackCommand.NAME, expected = "a name from \"waggle stack ls\"")
+  @Matches(regex = StackApi.NAME, expected = "a name from \"waggle stack ls\"")
   Optional<String> stack = Optional.empty();
 
   @Option(
@@ -38,7 +41,7 @@ public final class StackChoice {
 
   /** For run and exec it also has variables, until they take them out. */
   @Option(names = "--env", paramLabel = "NAME", descriptionKey = "environment")
-  List<String> env = new ArrayList<>();
+  public List<String> env = new ArrayList<>();
 
   private Optional<Project> project = Optional.empty();
 
@@ -46,7 +49,7 @@ public final class StackChoice {
   private Optional<String> chosen = Optional.empty();
 
   /** Always the same, because a file from a pipe can be read only once. */
-  Project project(Invocation call) {
+  public Project project(Invocation call) {
     if (project.isEmpty()) {
       project = Optional.of(newProject(call, List.of()));
     }
@@ -62,7 +65,7 @@ public final class StackChoice {
     return new Project(options, call.caller(), call.terminal().in());
   }
 
-  Optional<String> environment() {
+  public Optional<String> environment() {
     Failure.require(env.size() < 2, "give --env only one environment");
     Failure.require(
         env.stream().allMatch(name -> name.matches(Environments.NAME)),
@@ -70,7 +73,7 @@ public final class StackChoice {
     return env.stream().findFirst();
   }
 
-  String name(Invocation call, StackApi api) {
+  public String name(Invocation call, StackApi api) {
     if (chosen.isEmpty()) {
       chosen = Optional.of(checked(stack.orElseGet(() -> nameOfProject(call)), api));
     }
@@ -97,7 +100,7 @@ public final class StackChoice {
   }
 
   /** False if {@code --stack} names another stack than the files do. */
-  boolean isOfProject(Invocation call) {
+  public boolean isOfProject(Invocation call) {
     return stack.isEmpty() || nameOf(load(call), call).equals(stack);
   }
 
@@ -112,7 +115,7 @@ public final class StackChoice {
   }
 
   /** For a command that also takes the name as an argument. */
-  String name(Invocation call, StackApi api, Optional<String> argument) {
+  public String name(Invocation call, StackApi api, Optional<String> argument) {
     return argument.map(name -> checked(name, api)).orElseGet(() -> name(call, api));
   }
 
@@ -174,12 +177,11 @@ public final class StackChoice {
         !loaded.name().equals(call.caller().environment().get("COMPOSE_PROJECT_NAME"))
             && loaded.notes().stream()
                 .anyMatch(note -> note.isError() && note.key().matches("|name"));
-    return Optional.of(loaded.name())
-        .filter(name -> !inDoubt && name.matches(StackCommand.PATH_SAFE));
+    return Optional.of(loaded.name()).filter(name -> !inDoubt && name.matches(StackApi.PATH_SAFE));
   }
 
   /** Returns the services with these short or full names, or all of them for no name. */
-  List<Service> services(Invocation call, StackApi api, List<String> names) {
+  public List<Service> services(Invocation call, StackApi api, List<String> names) {
     String name = name(call, api);
     if (api.status(name).isEmpty()) {
       throw new Failure(
@@ -201,7 +203,7 @@ public final class StackChoice {
     return List.copyOf(found);
   }
 
-  static String shortName(Service service) {
+  public static String shortName(Service service) {
     return StackName.shortName(service.stack().orElse(""), service.name());
   }
 }

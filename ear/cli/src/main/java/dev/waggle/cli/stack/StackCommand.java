@@ -4,6 +4,9 @@ import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.SwarmCommand;
+import dev.waggle.cli.stack.api.Exit;
+import dev.waggle.cli.stack.api.Polling;
+import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.policy.GoDuration;
 import java.time.Duration;
@@ -14,22 +17,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What the commands of {@code waggle stack} share: the connection and the exit statuses. */
-abstract class StackCommand extends SwarmCommand {
-  /** A name or id that needs no escaping in a URL path. */
-  static final String PATH_SAFE = "\\w[\\w.-]*";
-
-  static final String NAME = "(?!.*\\.ya?ml$)" + PATH_SAFE;
+public abstract class StackCommand extends SwarmCommand {
 
   /** Accepted and ignored, because scripts written for the docker CLI may pass it. */
   @Option(names = "--", hidden = true)
   boolean separator;
 
   /** Tests replace it. */
-  Polling polling = Polling.DEFAULT;
+  public Polling polling = Polling.DEFAULT;
 
   String timeout = "10m";
 
-  abstract int run(Invocation call, StackApi api);
+  protected abstract int run(Invocation call, StackApi api);
 
   @Override
   public Map<String, String> alternatives() {
@@ -76,7 +75,7 @@ abstract class StackCommand extends SwarmCommand {
     }
   }
 
-  abstract static class WithLogins extends WithTimeout {
-    @Mixin final LoginOption registryAuth = new LoginOption();
+  public abstract static class WithLogins extends WithTimeout {
+    @Mixin public final LoginOption registryAuth = new LoginOption();
   }
 }

@@ -3,6 +3,8 @@ package dev.waggle.cli.stack;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.stack.api.Exit;
+import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.cli.volume.RemoveCommand;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.VolumeListing;

@@ -1,6 +1,7 @@
 package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -24,7 +25,7 @@ public abstract class SwitchCommand extends StackCommand.WithTimeout {
   abstract int run(Switches switches, List<Service> services);
 
   @Override
-  int run(Invocation call, StackApi api) {
+  protected int run(Invocation call, StackApi api) {
     List<Service> services = stack.services(call, api, names);
     if (endsTasks() && services.stream().anyMatch(SwitchCommand::mayHaveOwnFiles)) {
       call.terminal().printErr(List.of(FILES_ARE_LOST));

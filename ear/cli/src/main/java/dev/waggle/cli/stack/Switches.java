@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.stack.api.Exit;
+import dev.waggle.cli.stack.api.StackApi;
+import dev.waggle.cli.stack.rollout.RolloutFollower;
+import dev.waggle.cli.stack.rollout.SiteFollower;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.UpdateState;

@@ -11,6 +11,7 @@ import static dev.waggle.cli.stack.Session.status;
 import static dev.waggle.cli.stack.Session.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.cli.stack.api.Exit;
 import dev.waggle.model.stack.Reason;
 import java.io.IOException;
 import java.nio.file.Path;

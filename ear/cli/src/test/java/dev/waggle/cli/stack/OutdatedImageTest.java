@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.cli.stack.api.Exit;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

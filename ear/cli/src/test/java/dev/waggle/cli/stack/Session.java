@@ -6,6 +6,7 @@ import dev.waggle.cli.Typed;
 import dev.waggle.cli.Waggle;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.stack.api.Polling;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Reason;
@@ -28,29 +29,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A project's directory, a scripted manager, and a user who types. JSON has single quotes. */
-final class Session {
+public final class Session {
   static final String LOST = "HTTP/1.1 2";
   static final String SILENT = "";
-  static final String NO_STACK = error(404, "stack shop not found");
-  static final String WEB = "{'Type':'service','Name':'shop_web','Action':'update'}";
+  public static final String NO_STACK = error(404, "stack shop not found");
+  public static final String WEB = "{'Type':'service','Name':'shop_web','Action':'update'}";
 
-  final Path project;
-  final Map<String, String> environment = new HashMap<>();
-  final List<String> requests = new CopyOnWriteArrayList<>();
-  final List<String> targets = new CopyOnWriteArrayList<>();
-  String stack = "shop";
-  String input = "";
-  boolean onTerminal;
+  public final Path project;
+  public final Map<String, String> environment = new HashMap<>();
+  public final List<String> requests = new CopyOnWriteArrayList<>();
+  public final List<String> targets = new CopyOnWriteArrayList<>();
+  public String stack = "shop";
+  public String input = "";
+  public boolean onTerminal;
   Duration pause = Duration.ofMillis(1);
   Duration shortestRequest = Duration.ofMinutes(1);
-  Duration silence = Duration.ofHours(1);
-  String out = "";
-  String err = "";
+  public Duration silence = Duration.ofHours(1);
+  public String out = "";
+  public String err = "";
   private final Path home;
   private final Map<String, List<String>> answers = new ConcurrentHashMap<>();
   private final Map<String, List<String>> bodies = new ConcurrentHashMap<>();
 
-  Session(Path home) throws IOException {
+  public Session(Path home) throws IOException {
     this.home = home;
     project = Files.createDirectory(home.resolve("shop"));
     environment.put("HOME", home.toString());
@@ -63,26 +64,26 @@ final class Session {
     answer("/waggle/v1/images/upload", json(200, "{'Platform':'linux/amd64'}"));
   }
 
-  void file(String name, String text) throws IOException {
+  public void file(String name, String text) throws IOException {
     Files.writeString(project.resolve(name), text);
   }
 
   /** The last one is repeated. */
-  void answer(String route, String... inOrder) {
+  public void answer(String route, String... inOrder) {
     answers.put(route, List.of(inOrder));
   }
 
-  List<String> sent(String route) {
+  public List<String> sent(String route) {
     return bodies.computeIfAbsent(route, _ -> new CopyOnWriteArrayList<>());
   }
 
-  List<DeployRequest> deploys() {
+  public List<DeployRequest> deploys() {
     return sent("deploy").stream()
         .map(json -> EngineJson.api().fromJson(json, DeployRequest.class))
         .toList();
   }
 
-  int type(String line) {
+  public int type(String line) {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     bodies.clear();
@@ -130,30 +131,30 @@ final class Session {
     return all.get(Math.min(sent(route).size(), all.size()) - 1);
   }
 
-  static String json(int status, String body) {
+  public static String json(int status, String body) {
     return FakeNode.json(status, body.replace('\'', '"'));
   }
 
-  static String error(int status, String message) {
+  public static String error(int status, String message) {
     return json(status, "{'message':'" + message + "'}");
   }
 
-  static String plan(String check, String changes) {
+  public static String plan(String check, String changes) {
     return json(
         200,
         "{'Stack':{'Stack':'shop','Revision':2,'Dialect':'compose','Check':'%s','Changes':[%s]}}"
             .formatted(check, changes));
   }
 
-  static String stored(int revision) {
+  public static String stored(int revision) {
     return json(200, "{'Changed':true,'Revision':" + revision + "}");
   }
 
-  static String status(int revision, String state) {
+  public static String status(int revision, String state) {
     return status(revision, state, state.equals("failed") ? "exit 7" : "");
   }
 
-  static String status(int revision, String state, String text, Reason... known) {
+  public static String status(int revision, String state, String text, Reason... known) {
     Part derived = Part.of("", "", Rollout.FAILED, 0, 0, text, Optional.empty(), known);
     String reasons =
         EngineJson.api().toJson(derived.reasons()).strip()

@@ -4,6 +4,7 @@ import static dev.waggle.cli.stack.Session.error;
 import static dev.waggle.cli.stack.Session.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.cli.stack.api.Exit;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
 import dev.waggle.node.http.HttpHead;
 import dev.waggle.node.http.HttpReader;
 import dev.waggle.protocol.logs.LogSelection;

@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.TaskOutput;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.protocol.logs.LogSelection;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class ContainerOutputs {
       if (inspection.isEmpty()) {
         return Optional.of(TaskOutput.none());
       }
-      if (EngineAnswers.view(inspection.get()).phase() == Phase.CREATED) {
+      if (ContainerStates.view(inspection.get()).phase() == Phase.CREATED) {
         return Optional.empty();
       }
       if (terminals.size() >= MAX_CACHED) {

@@ -1,17 +1,31 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.engine.docker.api.EngineAnswers;
 import dev.waggle.agent.core.task.CheckSchedule;
+import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Health;
+import dev.waggle.agent.core.task.ContainerView.Phase;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.task.CheckOutput;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads from an inspect response how healthy a container is, and why it has exited. */
 final class ContainerStates {
+  /** The exit code that an engine records when a start fails. */
+  private static final int NEVER_RAN = 128;
+
+  private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
 
   private static final int MAX_OUTPUT = 300;
   private static final long MEBIBYTE = 1 << 20;
@@ -82,5 +96,68 @@ final class ContainerStates {
     } catch (DateTimeParseException _) {
       return Optional.empty();
     }
+  }
+
+  /** Translates a container's inspect response. */
+  static ContainerView view(JsonNode container) {
+    JsonNode state = container.path("State");
+    String status = state.path("Status").asText("");
+    boolean neverRan = time(state.path("StartedAt")).isEmpty();
+    if (neverRan && status.equals("dead")) {
+      return ContainerView.exited(EngineAnswers.id(container), NEVER_RAN)
+          .withError(Optional.of("the container was removed before its start"));
+    }
+    Phase phase =
+        neverRan && status.equals("removing") ? Phase.CREATED : EngineAnswers.phase(status);
+    return new ContainerView(
+        EngineAnswers.id(container),
+        phase,
+        state.path("Pid").asLong(),
+        state.path("ExitCode").asLong(),
+        HealthChecks.health(container),
+        status.equals("paused"),
+        failedCheck(container),
+        error(container),
+        false,
+        Optional.empty(),
+        ports(container.path("NetworkSettings").path("Ports")),
+        TaskWarnings.of(container),
+        EngineDisks.unnamedVolumes(container),
+        Optional.empty());
+  }
+
+  /**
+   * Returns the bound ports, sorted because the engine's order varies. As in Docker, a port bound
+   * for both IPv4 and IPv6 appears twice. Exposed port ranges have no binding and are skipped.
+   */
+  private static List<PortConfig> ports(JsonNode ports) {
+    List<PortConfig> bound = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> exposed : ports.properties()) {
+      String[] parts = exposed.getKey().split("/", 2);
+      Optional<Long> target = number(parts[0]);
+      if (target.isPresent()) {
+        String protocol = parts.length == 2 ? parts[1] : "tcp";
+        exposed.getValue().forEach(host -> bound.add(port(target.get(), protocol, host)));
+      }
+    }
+    bound.sort(
+        Comparator.comparing(PortConfig::targetPortOrZero)
+            .thenComparing(port -> port.protocol().orElse(""))
+            .thenComparing(PortConfig::publishedPortOrZero));
+    return bound;
+  }
+
+  private static PortConfig port(long target, String protocol, JsonNode host) {
+    return new PortConfig(
+        Optional.empty(),
+        Optional.of(protocol),
+        Optional.of(target),
+        number(host.path("HostPort").asText("")),
+        Optional.of(PublishMode.HOST.apiName()),
+        Extra.NONE);
+  }
+
+  private static Optional<Long> number(String digits) {
+    return PORT.matcher(digits).matches() ? Optional.of(Long.valueOf(digits)) : Optional.empty();
   }
 }

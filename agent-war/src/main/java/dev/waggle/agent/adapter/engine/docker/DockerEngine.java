@@ -14,9 +14,26 @@ import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.api.ContainerOwners;
+import dev.waggle.agent.adapter.engine.docker.api.EngineAnswers;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
+import dev.waggle.agent.adapter.engine.docker.api.EventWatch;
+import dev.waggle.agent.adapter.engine.docker.files.ContainerSecurity;
+import dev.waggle.agent.adapter.engine.docker.files.MemoryFiles;
+import dev.waggle.agent.adapter.engine.docker.files.TaskFiles;
 import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
 import dev.waggle.agent.adapter.engine.docker.move.NodeNotes;
 import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
+import dev.waggle.agent.adapter.engine.docker.network.EngineAliases;
+import dev.waggle.agent.adapter.engine.docker.network.EngineAudit;
+import dev.waggle.agent.adapter.engine.docker.network.EngineBridges;
+import dev.waggle.agent.adapter.engine.docker.network.EngineDnsClients;
+import dev.waggle.agent.adapter.engine.docker.network.EngineStandaloneAddresses;
+import dev.waggle.agent.adapter.engine.docker.network.NetworkRequests;
+import dev.waggle.agent.adapter.engine.docker.network.NetworkWatch;
+import dev.waggle.agent.adapter.engine.docker.network.TaskDns;
+import dev.waggle.agent.adapter.engine.docker.network.TaskNetworks;
 import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
@@ -566,7 +583,7 @@ public final class DockerEngine
 
   private ContainerView view(TaskRef task, JsonNode inspection) {
     networks.ifPresent(own -> own.check(inspection));
-    ContainerView view = EngineAnswers.view(inspection);
+    ContainerView view = ContainerStates.view(inspection);
     files
         .sync(task, inspection)
         .or(() -> socketDefect(inspection))

@@ -3,11 +3,14 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineAnswers;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
 import dev.waggle.agent.adapter.engine.docker.move.CreationTimes;
 import dev.waggle.agent.adapter.engine.docker.move.NodeNotes;
 import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.move.VolumeEngine;
+import dev.waggle.agent.adapter.engine.docker.network.NetworkRequests;
 import dev.waggle.agent.adapter.engine.docker.pull.ImageNames;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.host.DataSizes;
@@ -147,7 +150,7 @@ final class EngineDisks implements VolumeEngine {
     return EngineAnswers.isRunning(summary)
         ? queries
             .container(EngineAnswers.id(summary))
-            .filter(found -> EngineAnswers.view(found).phase() == Phase.RUNNING)
+            .filter(found -> ContainerStates.view(found).phase() == Phase.RUNNING)
         : Optional.empty();
   }
 

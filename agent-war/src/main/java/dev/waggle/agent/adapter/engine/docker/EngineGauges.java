@@ -1,6 +1,8 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.engine.docker.api.EngineAnswers;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.host.Cgroups;
 import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.adapter.engine.host.HostGauges;

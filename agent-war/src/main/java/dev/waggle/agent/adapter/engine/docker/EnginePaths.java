@@ -3,6 +3,8 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineAnswers;
+import dev.waggle.agent.adapter.engine.docker.network.NetworkRequests;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
 import dev.waggle.agent.adapter.engine.host.HostPaths;
 import dev.waggle.model.policy.LocalData;

@@ -2,6 +2,9 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.transport.DockerHttpClient;
+import dev.waggle.agent.adapter.engine.docker.api.EngineAnswers;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.node.FileStamp;
 import java.io.IOException;
 import java.io.UncheckedIOException;

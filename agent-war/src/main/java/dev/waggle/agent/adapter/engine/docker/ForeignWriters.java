@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.policy.LocalData;

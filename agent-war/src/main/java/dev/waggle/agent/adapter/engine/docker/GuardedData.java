@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.model.meta.Extra;

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.model.HealthCheck;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.core.task.CheckSchedule;
 import dev.waggle.agent.core.task.ContainerView.Health;
 import dev.waggle.json.EngineJson;

@@ -1,6 +1,8 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineAnswers;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.adapter.engine.docker.pull.WantedImage;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;

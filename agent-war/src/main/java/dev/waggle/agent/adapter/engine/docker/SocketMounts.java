@@ -5,6 +5,7 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.exception.BadRequestException;
 import com.github.dockerjava.api.model.HostConfig;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.translate.MountTranslator;
 import dev.waggle.agent.adapter.engine.host.Proc;
 import dev.waggle.model.spec.container.ContainerSpec;

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.command.CreateContainerCmd;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.model.policy.Label;

@@ -12,6 +12,7 @@ import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.ContainerView;

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.core.exception.InvalidRepositoryNameException;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineAnswers;
 import dev.waggle.model.spec.network.PortConfig;
 import java.io.IOException;
 import java.net.SocketException;
@@ -36,10 +37,10 @@ class EngineAnswersTest {
              "53/udp": [{"HostIp": "0.0.0.0", "HostPort": "32768"}],
              "443/tcp": null}
             """);
-    assertThat(EngineAnswers.view(answer).ports())
+    assertThat(ContainerStates.view(answer).ports())
         .extracting(PortConfig::targetPortOrZero)
         .containsExactly(53L, 80L, 80L);
-    assertThat(EngineAnswers.view(answer).ports())
+    assertThat(ContainerStates.view(answer).ports())
         .extracting(PortConfig::publishedPortOrZero)
         .containsExactly(32768L, 8087L, 8087L);
   }
@@ -53,7 +54,7 @@ class EngineAnswersTest {
             {"33060-33061/tcp": null, "7000-7001/tcp": [{"HostIp": "", "HostPort": "7000"}],
              "any": {"new": "form"}, "80/tcp": [{"HostIp": "", "HostPort": "8087"}]}
             """);
-    assertThat(EngineAnswers.view(answer).ports())
+    assertThat(ContainerStates.view(answer).ports())
         .singleElement()
         .extracting(PortConfig::targetPortOrZero)
         .isEqualTo(80L);
@@ -61,14 +62,14 @@ class EngineAnswersTest {
 
   @Test
   void an_answer_without_a_state_is_no_container_that_runs() throws IOException {
-    assertThatThrownBy(() -> EngineAnswers.view(JSON.readTree("{\"Id\":\"c\"}")))
+    assertThatThrownBy(() -> ContainerStates.view(JSON.readTree("{\"Id\":\"c\"}")))
         .isInstanceOf(EngineFailure.Unclear.class);
   }
 
   @Test
   void a_container_whose_removal_failed_before_its_start_has_not_succeeded() throws IOException {
     String dead = "{\"State\":{\"Status\":\"dead\",\"StartedAt\":\"0001-01-01T00:00:00Z\"}}";
-    assertThat(EngineAnswers.view(JSON.readTree(dead)).exitCode()).isNotZero();
+    assertThat(ContainerStates.view(JSON.readTree(dead)).exitCode()).isNotZero();
   }
 
   @Test

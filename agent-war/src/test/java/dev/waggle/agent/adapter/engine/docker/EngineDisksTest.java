@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
+import dev.waggle.agent.adapter.engine.docker.network.NetworkRequests;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.DataReport.DataUser;

@@ -2,6 +2,8 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
+import dev.waggle.agent.adapter.engine.docker.files.MemoryFiles;
 import dev.waggle.agent.core.image.ImageStore;
 import java.io.IOException;
 import java.net.URI;

@@ -3,6 +3,8 @@ package dev.waggle.agent.adapter.engine.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
+import dev.waggle.agent.adapter.engine.docker.files.MemoryFiles;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.EngineView;
 import dev.waggle.agent.core.task.LocalTask;

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
 import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
+import dev.waggle.agent.adapter.engine.docker.network.NetworkRequests;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.policy.AnonymousVolumes;

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
+import dev.waggle.agent.adapter.engine.docker.files.MemoryFiles;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;

@@ -9,6 +9,8 @@ import com.github.dockerjava.transport.DockerHttpClient;
 import dev.waggle.agent.adapter.engine.EngineContractTest;
 import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
+import dev.waggle.agent.adapter.engine.docker.files.MemoryFiles;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.task.ContainerView;

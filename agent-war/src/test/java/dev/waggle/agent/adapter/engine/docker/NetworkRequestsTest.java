@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
+import dev.waggle.agent.adapter.engine.docker.files.MemoryFiles;
 import dev.waggle.agent.core.lease.AddressUse;
 import dev.waggle.agent.core.localnet.LocalTables;
 import dev.waggle.agent.core.network.Bridges;

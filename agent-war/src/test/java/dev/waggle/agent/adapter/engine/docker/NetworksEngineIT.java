@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.StopRule;
 import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.adapter.engine.docker.network.BridgeSpec;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.localnet.AliasPlan;
 import dev.waggle.agent.core.localnet.LocalTables;

@@ -29,7 +29,7 @@ class PausedHealthTest {
         """
             .formatted(retries, status, failed);
 
-    assertThat(EngineAnswers.view(new ObjectMapper().readTree(container)).health())
+    assertThat(ContainerStates.view(new ObjectMapper().readTree(container)).health())
         .isEqualTo(health);
   }
 }

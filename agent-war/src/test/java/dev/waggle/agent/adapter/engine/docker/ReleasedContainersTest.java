@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.ReleasedHost;
+import dev.waggle.agent.adapter.engine.docker.api.ContainerOwners;
+import dev.waggle.agent.adapter.engine.docker.api.EngineAnswers;
+import dev.waggle.agent.adapter.engine.docker.api.EngineNetwork;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
+import dev.waggle.agent.adapter.engine.docker.network.BridgeSpec;
+import dev.waggle.agent.adapter.engine.docker.network.EngineDnsClients;
 import dev.waggle.agent.adapter.engine.host.Proc;
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.NameRules.QuerySource;

@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.host.Proc;
 import dev.waggle.node.SharedSocket;
 import java.io.IOException;

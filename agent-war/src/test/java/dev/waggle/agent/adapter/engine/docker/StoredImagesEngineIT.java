@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.transport.DockerHttpClient;
 import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
 import dev.waggle.agent.adapter.engine.docker.pull.SharedPulls;
 import dev.waggle.agent.adapter.engine.docker.pull.WantedImage;
 import dev.waggle.agent.adapter.managerlink.ImageDownloads;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.waggle.agent.adapter.engine.docker.api.EngineClients;
+import dev.waggle.agent.adapter.engine.docker.files.MemoryFiles;
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.EngineView;
 import dev.waggle.agent.core.task.LocalTask;
@@ -59,7 +61,7 @@ class TaskWarningsTest {
     }
     ObjectNode container = (ObjectNode) JSON.readTree(json("'State':{'Status':'running'}"));
     container.set("Config", JSON.readTree(answering.bodies.getFirst()));
-    EngineView view = EngineView.UNKNOWN.updated(Optional.of(EngineAnswers.view(container)));
+    EngineView view = EngineView.UNKNOWN.updated(Optional.of(ContainerStates.view(container)));
     LocalTask starting = TestTasks.local(1, TaskState.RUNNING, TaskState.STARTING);
     TaskAction.Advance step = (TaskAction.Advance) TaskStepper.next(starting, view);
     assertThat(step.state()).isEqualTo(TaskState.RUNNING);

@@ -3,7 +3,9 @@ package dev.waggle.agent.adapter.engine.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
+import dev.waggle.agent.adapter.engine.docker.network.NetworkRequests;
 import dev.waggle.protocol.data.DataQuery;
 import java.util.List;
 import java.util.Map;
