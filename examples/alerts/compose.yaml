@@ -10,6 +10,7 @@ x-filter: &filter # only these tasks have the API socket
   user: root
   volumes: [/run/waggle/sock:/var/run/docker.sock] # the node's own, wherever its engine listens
   configs: [{source: filter, target: /usr/local/etc/haproxy/haproxy.cfg}]
+  healthcheck: {disable: true} # Prometheus scrapes through it
 
 services:
   metrics:

@@ -68,6 +68,7 @@ services:
     configs: [{source: script, target: /certs.sh}]
     secrets: [https_state, https_token, https_dns]
     tmpfs: [/tmp]
+    healthcheck: {disable: true} # setup asks the CA through it
     deploy:
       <<: *holds-state
       labels:
@@ -99,6 +100,7 @@ services:
       - {source: haproxy, target: /usr/local/etc/haproxy/haproxy.cfg}
       - {source: lua, target: /api.lua}
     secrets: [https_state, https_token]
+    healthcheck: {disable: true} # the proxy's check covers it
     deploy:
       <<: *holds-state
       mode: global

@@ -21,6 +21,9 @@ public final class TaskProgress {
     boolean isUnhealthy =
         runsOn && engine.container().filter(c -> c.health() == Health.UNHEALTHY).isPresent();
     boolean isPaused = runsOn && engine.container().filter(ContainerView::paused).isPresent();
+    boolean isChecked =
+        step.state() == TaskState.RUNNING
+            && engine.container().filter(c -> c.health() != Health.NONE).isPresent();
     TaskStatus next =
         status
             .with()
@@ -30,7 +33,8 @@ public final class TaskProgress {
             .err(step.err())
             .build();
     return withContainer(next, engine)
-        .withContainerBookkeeping(own -> own.withUnhealthy(isUnhealthy).withPaused(isPaused));
+        .withContainerBookkeeping(
+            own -> own.withUnhealthy(isUnhealthy).withPaused(isPaused).withChecked(isChecked));
   }
 
   /**

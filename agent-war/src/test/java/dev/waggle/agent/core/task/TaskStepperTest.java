@@ -97,6 +97,16 @@ class TaskStepperTest {
   }
 
   @Test
+  void a_task_that_starts_tells_whether_it_has_a_health_check() {
+    LocalTask task = keepable();
+    LocalTask starting = task.withStatus(task.status().withState(TaskState.STARTING));
+
+    assertThat(List.of(RUNNING, RUNNING.withHealth(ContainerView.Health.HEALTHY)))
+        .map(view -> after(starting, view).status().containerBookkeeping().checked())
+        .containsExactly(Optional.empty(), Optional.of(true));
+  }
+
+  @Test
   void a_pause_and_its_end_are_each_reported_once() {
     LocalTask paused = after(keepable(), RUNNING.withPaused(true));
 

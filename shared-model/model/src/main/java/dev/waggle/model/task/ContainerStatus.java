@@ -16,13 +16,15 @@ public record ContainerStatus(
    *     cannot tell
    * @param unhealthy present while a task that was healthy fails its check, and runs on
    * @param paused present while the container is paused
+   * @param checked present while it runs with a health check, which may be its image's
    */
   public record Bookkeeping(
       List<String> volumes,
       Optional<List<Listener>> listeners,
       Optional<Kill> kill,
       Optional<Boolean> unhealthy,
-      Optional<Boolean> paused) {
+      Optional<Boolean> paused,
+      Optional<Boolean> checked) {
     public static final Bookkeeping NONE = new Bookkeeping(List.of());
 
     public Bookkeeping {
@@ -31,27 +33,37 @@ public record ContainerStatus(
     }
 
     public Bookkeeping(List<String> volumes) {
-      this(volumes, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+      this(
+          volumes,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     public Bookkeeping withVolumes(List<String> names) {
-      return new Bookkeeping(names, listeners, kill, unhealthy, paused);
+      return new Bookkeeping(names, listeners, kill, unhealthy, paused, checked);
     }
 
     public Bookkeeping withListeners(Optional<List<Listener>> all) {
-      return new Bookkeeping(volumes, all, kill, unhealthy, paused);
+      return new Bookkeeping(volumes, all, kill, unhealthy, paused, checked);
     }
 
     public Bookkeeping withKill(Optional<Kill> how) {
-      return new Bookkeeping(volumes, listeners, how, unhealthy, paused);
+      return new Bookkeeping(volumes, listeners, how, unhealthy, paused, checked);
     }
 
     public Bookkeeping withUnhealthy(boolean is) {
-      return new Bookkeeping(volumes, listeners, kill, flag(is), paused);
+      return new Bookkeeping(volumes, listeners, kill, flag(is), paused, checked);
     }
 
     public Bookkeeping withPaused(boolean is) {
-      return new Bookkeeping(volumes, listeners, kill, unhealthy, flag(is));
+      return new Bookkeeping(volumes, listeners, kill, unhealthy, flag(is), checked);
+    }
+
+    public Bookkeeping withChecked(boolean is) {
+      return new Bookkeeping(volumes, listeners, kill, unhealthy, paused, flag(is));
     }
 
     private static Optional<Boolean> flag(boolean is) {

@@ -290,6 +290,28 @@ public final class DockerEngine
   @Override
   public ContainerView create(AssignedTask task) {
     TaskRef ref = TaskRef.of(task);
+    ContainerView view = createOrFind(task);
+    if (view.phase() != Phase.CREATED
+        || unstarted.contains(ref)
+        || mayHaveRun.contains(ref)
+        || queries
+            .container(view.id())
+            .filter(it -> logLimits.isMissing(task.spec(), it))
+            .isEmpty()) {
+      return view;
+    }
+    translateFailures(
+        "",
+        () -> {
+          removeContainer(view.id());
+          return view;
+        });
+    owners.forget(ref);
+    return createOrFind(task);
+  }
+
+  private ContainerView createOrFind(AssignedTask task) {
+    TaskRef ref = TaskRef.of(task);
     Optional<ContainerView> made = owners.knownId(ref).flatMap(_ -> inspect(ref));
     if (made.isPresent() || mayHaveRun.contains(ref)) {
       return made.orElseThrow(() -> missing(task));

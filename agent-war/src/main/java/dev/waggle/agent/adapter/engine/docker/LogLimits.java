@@ -53,11 +53,21 @@ final class LogLimits {
 
   /** Learns from a container that got no limit here. Returns whether it must be made again. */
   boolean learn(TaskSpec spec, JsonNode container) {
-    JsonNode log = container.path("HostConfig").path("LogConfig");
-    boolean lacksLimit =
-        log.path("Type").asText("").equals(JSON_FILE) && !log.path("Config").has(MAX_SIZE);
+    boolean lacksLimit = isUnlimited(container);
     unlimited.put(driver(spec), lacksLimit);
     return lacksLimit;
+  }
+
+  /**
+   * The same for a container that an unanswered call has made, with or without a limit from here.
+   */
+  boolean isMissing(TaskSpec spec, JsonNode container) {
+    return leavesItOpen(spec) && isUnlimited(container) && learn(spec, container);
+  }
+
+  private static boolean isUnlimited(JsonNode container) {
+    JsonNode log = container.path("HostConfig").path("LogConfig");
+    return log.path("Type").asText("").equals(JSON_FILE) && !log.path("Config").has(MAX_SIZE);
   }
 
   /** Empty if the engine drops none of the container's lines, or Waggle cannot tell. */

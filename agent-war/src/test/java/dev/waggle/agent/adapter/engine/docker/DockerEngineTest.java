@@ -539,4 +539,19 @@ class DockerEngineTest {
     assertThat(answering.bodies).singleElement().asString().doesNotContain("max-size");
     assertThat(engine.rotation(ref).map(it -> it.keptBytes())).isEqualTo(Optional.ofNullable(kept));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"''|1", "\"max-size\":\"20m\"|0"})
+  void a_container_whose_create_got_no_answer_is_made_again_if_it_lacks_a_limit(
+      String options, int removals) {
+    logsWith("json-file", options);
+    lists(labelled("c1", name));
+    answering.answers("POST /containers/create", 409, "{\"message\":\"name in use\"}");
+    engine.create(task);
+
+    assertThat(answering.asked).filteredOn("DELETE /containers/c1"::equals).hasSize(removals);
+    assertThat(answering.bodies).filteredOn(body -> body.contains("max-size")).hasSize(removals);
+  }
 }

@@ -6,12 +6,16 @@ import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.core.agents.logs.Calls;
 import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.DataTransport;
+import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.data.DataQuery;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +30,7 @@ public final class NodeCalls {
   static final int MAX_PER_NODE = 128;
   private static final Duration RECONNECT_TIME = Duration.ofSeconds(4);
   private static final Duration DATA_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(35);
   private static final Caller THIS_MANAGER = new Caller.Local(0, 0);
 
   private final Map<NodeId, NodeCall> idle = new HashMap<>();
@@ -50,9 +55,21 @@ public final class NodeCalls {
   }
 
   public NodeDisks disks() {
-    return (nodes, query) ->
-        new DataRound(loop -> forCaller(loop, THIS_MANAGER), query, state())
-            .collect(nodes, DATA_TIMEOUT);
+    return new NodeDisks() {
+      @Override
+      public Inventory ask(Collection<Node> nodes, DataQuery query) {
+        return round(query).collect(nodes, DATA_TIMEOUT);
+      }
+
+      @Override
+      public Inventory askPatiently(Collection<Node> nodes, DataQuery query) {
+        return round(query).collect(nodes, PATIENT_TIMEOUT);
+      }
+    };
+  }
+
+  private DataRound round(DataQuery query) {
+    return new DataRound(loop -> forCaller(loop, THIS_MANAGER), query, state());
   }
 
   public DataTransport transport() {

@@ -11,6 +11,8 @@ import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -21,6 +23,7 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.StackMemory;
+import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import java.util.ArrayList;
@@ -117,7 +120,13 @@ public record DataScan(
       return this;
     }
     DataQuery second = DataSearch.queryFor(unasked).withWritten(written);
-    Inventory answers = disks.ask(stack.state().nodes().values(), second);
+    Inventory prompt = disks.ask(stack.state().nodes().values(), second);
+    List<Node> late =
+        written.keySet().stream()
+            .flatMap(name -> silentHosts(stack, name, prompt))
+            .distinct()
+            .toList();
+    Inventory answers = late.isEmpty() ? prompt : prompt.and(disks.askPatiently(late, second));
     return new DataScan(
         query,
         inventory,
@@ -134,6 +143,25 @@ public record DataScan(
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /** Says why a node has not told what the service's tasks have written, if one has not. */
+  public Optional<String> whyWrittenIsUnknown(Stack stack, String service) {
+    return atStake
+        .filter(scan -> scan.query.written().orElse(Map.of()).containsKey(service))
+        .flatMap(scan ->
+            silentHosts(stack, service, scan.inventory).findFirst().map(scan.inventory::whySilent));
+  }
+
+  /** The tasks of a node that is Down are replaced anyway, so it holds up no release. */
+  private static Stream<Node> silentHosts(Stack stack, String service, Inventory answers) {
+    ClusterState state = stack.state();
+    return stack.service(service).stream()
+        .flatMap(one -> state.streamTasksOf(one.id()))
+        .filter(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
+        .flatMap(task -> task.nodeId().stream())
+        .filter(node -> answers.silent().containsKey(node) && !NodeConditions.isLost(state, node))
+        .flatMap(node -> state.nodes().get(node).stream());
   }
 
   /** Without an answer, a pin tells. Nobody can be asked about a file server's share. */

@@ -5,10 +5,13 @@ import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.deciders.stack.Overlap;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.DatabaseServer;
 import dev.waggle.model.spec.service.FailureAction;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.DataHistory;
@@ -19,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param stack has that revision as its newest
  */
 public record FailedRelease(Stack stack) {
+  private static final Pattern UPLOADS = Pattern.compile("upload|/media\\b");
+
   public static FailedRelease of(Stack stack, long revision) {
     return new FailedRelease(
         new Overlap(stack)
@@ -50,18 +57,23 @@ public record FailedRelease(Stack stack) {
     Map<String, DataHistory.User> users =
         DataUse.users(stack.services().stream().map(Service::spec).toList(), List.of());
     List<String> risks = new ArrayList<>();
-    DataUse.users(restored, List.of())
-        .forEach((name, old) -> {
-          Set<String> data = new TreeSet<>(dataOf(old));
-          data.retainAll(dataOf(users.get(name)));
-          users.keySet().stream()
-              .filter(other -> !other.equals(name))
-              .forEach(other -> dataOf(users.get(other)).forEach(data::remove));
-          if (!data.isEmpty()
-              && stack.service(name).filter(now -> hasTriedNewImage(now, target)).isPresent()) {
-            risks.add(name + " on " + Printable.line(Words.names(List.copyOf(data))));
-          }
-        });
+    Map<String, DataHistory.User> earlier = DataUse.users(restored, List.of());
+    for (ServiceSpec spec : restored) {
+      String name = spec.nameOrEmpty();
+      Service now = stack.service(name).orElse(null);
+      if (now == null) {
+        continue;
+      }
+      Set<String> data = new TreeSet<>();
+      writes(users.get(name))
+          .filter(own -> writes(earlier.get(name)).anyMatch(old -> old.data().equals(own.data())))
+          .filter(own -> !isShared(now, own, users))
+          .forEach(own -> data.add(own.data()));
+      imageVolumes(now).forEach(data::add);
+      if (!data.isEmpty() && hasTriedNewImage(now, target)) {
+        risks.add(name + " on " + Printable.line(Words.names(List.copyOf(data))));
+      }
+    }
     if (!risks.isEmpty()) {
       throw RejectedException.badParameter(
           "a new image has started, and may have converted its data: %s. Mend the cause and deploy again. If the old image can read that data, or you have restored it, run \"waggle stack rollback %s %s\". To go back next time, give --rollback-on-failure"
@@ -69,8 +81,36 @@ public record FailedRelease(Stack stack) {
     }
   }
 
-  private static List<String> dataOf(DataHistory.@Nullable User user) {
-    return user == null ? List.of() : user.writes().stream().map(DataHistory.Write::data).toList();
+  private static Stream<DataHistory.Write> writes(DataHistory.@Nullable User user) {
+    return user == null ? Stream.empty() : user.writes().stream();
+  }
+
+  /**
+   * Whether another program writes the data, too, so that neither can convert it. Services of one
+   * image, such as Nextcloud and its cron, are one program. But the web and worker of a project's
+   * own image share uploads.
+   */
+  private static boolean isShared(
+      Service service, DataHistory.Write own, Map<String, DataHistory.User> users) {
+    boolean isUploads =
+        StoredImageName.isReserved(service.spec().imageOrEmpty())
+            || UPLOADS.matcher(own.target()).find();
+    return users.entrySet().stream()
+        .filter(other -> !other.getKey().equals(service.name()))
+        .flatMap(other -> writes(other.getValue()))
+        .filter(other -> other.data().equals(own.data()))
+        .anyMatch(other -> isUploads || !other.repository().equals(own.repository()));
+  }
+
+  /** The kept volumes of a database server that no mount names. Another image's may be a cache. */
+  private Stream<String> imageVolumes(Service service) {
+    return DatabaseServer.hasImage(service.spec().taskTemplateOrEmpty()) && !service.spec().isJob()
+        ? stack
+            .state()
+            .streamTasksOf(service.id())
+            .flatMap(task -> task.anonymousVolumes().stream())
+            .filter(name -> AnonymousVolumes.serviceOf(name).isPresent())
+        : Stream.empty();
   }
 
   /** False if the service's own failure action asks for the way back. */

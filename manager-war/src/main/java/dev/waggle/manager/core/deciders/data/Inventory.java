@@ -20,6 +20,16 @@ public record Inventory(Map<NodeId, DataReport> reports, Map<NodeId, String> sil
     silent = Collections.unmodifiableMap(new TreeMap<>(silent));
   }
 
+  /** Adds the answers of nodes that were asked again. */
+  public Inventory and(Inventory later) {
+    Map<NodeId, DataReport> all = new TreeMap<>(reports);
+    all.putAll(later.reports);
+    Map<NodeId, String> still = new TreeMap<>(silent);
+    still.putAll(later.silent);
+    still.keySet().removeAll(all.keySet());
+    return new Inventory(all, still);
+  }
+
   /** Returns why the node sent no report, such as {@code host2 is Down}. */
   public String whySilent(Node node) {
     return node.displayName() + " " + silent.getOrDefault(node.id(), "does not answer");

@@ -11,4 +11,11 @@ public interface NodeDisks {
    * only those former nodes whose proofs hold.
    */
   Inventory ask(Collection<Node> nodes, DataQuery query);
+
+  /**
+   * The same, but may block for most of a minute: for an answer that a release cannot go without.
+   */
+  default Inventory askPatiently(Collection<Node> nodes, DataQuery query) {
+    return ask(nodes, query);
+  }
 }

@@ -47,6 +47,7 @@ public record Dependencies(
     long nowMillis,
     Map<String, Optional<Unready>> cache) {
   private static final int MAX_TEXT_LENGTH = 400;
+  private static final long MEND_MILLIS = 30_000;
   private static final String STOPPED = "it is stopped, and waggle stack start starts it";
 
   public Dependencies(ClusterState state, Predicate<NodeId> takesTasks, long nowMillis) {
@@ -88,7 +89,7 @@ public record Dependencies(
    * back.
    */
   private boolean crashedBefore(String name, Service held) {
-    Hold hold = held.hold().filter(one -> one.previous() != Hold.Previous.NONE).orElse(null);
+    Hold hold = held.hold().orElse(null);
     Service other = state.serviceNamed(name).orElse(null);
     if (hold == null
         || other == null
@@ -98,10 +99,32 @@ public record Dependencies(
       return false;
     }
     return state
-        .streamTasksOf(other.id())
-        .filter(task -> !TaskStaleness.isDirty(state, other, task))
-        .flatMap(task -> CrashLoop.of(state, task).stream())
-        .anyMatch(loop -> loop.since().isBefore(hold.since()));
+            .streamTasksOf(other.id())
+            .filter(task -> !TaskStaleness.isDirty(state, other, task))
+            .flatMap(task -> CrashLoop.of(state, task).stream())
+            .anyMatch(loop -> loop.since().isBefore(hold.since()))
+        && (hold.previous() != Hold.Previous.NONE
+            || (holdsUpRelease(held) && staysBroken(other, hold)));
+  }
+
+  /** Whether it is a job, such as a migration, for which the new spec of a service waits. */
+  private boolean holdsUpRelease(Service job) {
+    return job.isUnscheduledJob()
+        && job.stack().stream()
+            .flatMap(stack -> state.servicesOfStack(stack).stream())
+            .anyMatch(
+                one -> one.previousSpecServes() && one.policies().dependsOn().contains(job.name()));
+  }
+
+  /** A job has few attempts, so the release first gets its chance to mend the dependency. */
+  private boolean staysBroken(Service dependency, Hold hold) {
+    return dependency.policies().dependsOn().stream().allMatch(name -> of(name).isEmpty())
+        && state
+            .streamTasksOf(dependency.id())
+            .anyMatch(task ->
+                RestartRule.hasEndedByItself(task)
+                    && task.bookkeeping().statusAppliedAtMillis()
+                        > hold.writtenAtMillis() + MEND_MILLIS);
   }
 
   /** Fails a dependency that was rolled back: the held spec was written for its new version. */

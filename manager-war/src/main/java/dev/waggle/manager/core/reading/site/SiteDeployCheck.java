@@ -6,11 +6,14 @@ import dev.waggle.manager.core.deciders.stack.RolloutScope;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.reading.site.Answer.Grade;
 import dev.waggle.manager.core.reading.site.Answer.Kind;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteCheck.Outcome;
 import dev.waggle.model.site.SiteStatus.State;
+import dev.waggle.model.spec.container.Healthcheck;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -181,6 +184,7 @@ record SiteDeployCheck(
         stack.services().stream()
             .filter(one ->
                 Watched.hasHealthCheck(one)
+                    || stack.state().streamTasksOf(one.id()).anyMatch(SiteDeployCheck::isChecked)
                     || PortWait.answering(stack.state(), one).findAny().isPresent());
     Set<String> covered =
         Stream.concat(withSite, others)
@@ -192,10 +196,27 @@ record SiteDeployCheck(
     return stack.services().stream()
         .filter(
             one -> request.changed() && !one.spec().isJob() && LikelyCause.runs(stack.state(), one))
+        .filter(one -> !disablesCheck(one))
         .map(Service::name)
         .filter(name ->
             !covered.contains(name) && !foreign.contains(name) && scope.differsFromGood(name))
         .toList();
+  }
+
+  private static boolean isChecked(Task task) {
+    return DesiredState.isWanted(task)
+        && task.status().containerBookkeeping().checked().orElse(false);
+  }
+
+  /** Its author has decided against a check, and needs no reminder. */
+  private static boolean disablesCheck(Service service) {
+    return service
+        .spec()
+        .taskTemplateOrEmpty()
+        .containerOrEmpty()
+        .healthcheck()
+        .flatMap(Healthcheck::test)
+        .equals(Optional.of(List.of("NONE")));
   }
 
   private boolean answersFor(Watched watched, String service) {

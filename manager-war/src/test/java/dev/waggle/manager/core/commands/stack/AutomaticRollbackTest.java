@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.stack.Overlap;
 import dev.waggle.manager.core.deciders.stack.StackReport;
 import dev.waggle.model.object.Secret;
@@ -150,5 +151,31 @@ class AutomaticRollbackTest {
     }
     StackStatus.Part job = shop.status().services().getFirst();
     assertThat(job.firstFailedTask()).contains(first).isNotEqualTo(job.failedTask());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/var/www/html, true", "/app/uploads, false", "/app/media, false"})
+  void services_of_one_image_are_one_writer_except_of_uploads(String target, boolean stops) {
+    String file = DATA.replace("worker:1", "web:1").replace(":/files", ":" + target);
+    shop.deploy(file);
+    shop.disks.settle(shop.world);
+    shop.converge();
+    shop.deploy(file.replace("web:1", "web:2"));
+    shop.world.pass(3);
+    if (stops) {
+      assertThatThrownBy(() -> shop.rollBack(CAREFUL))
+          .hasMessageContaining("shop_web on shop_files");
+    } else {
+      assertThat(shop.rollBack(CAREFUL).target()).contains(1L);
+    }
+  }
+
+  @Test
+  void a_database_may_have_converted_the_volume_of_its_image() {
+    shop.rollOut("services: {db: {image: 'mysql:8'}}");
+    shop.deploy("services: {db: {image: 'mysql:9'}}");
+    shop.world.pass(3);
+    Disks.report(shop.world, "shop_db", _ -> "shop_db.1.mysql-0a1b2c3d4e5f");
+    assertThatThrownBy(() -> shop.rollBack(CAREFUL)).hasMessageContaining("shop_db on shop_db.1.");
   }
 }

@@ -472,4 +472,32 @@ class RolloutScopeTest {
         .decide(new Draft(world.state()), world.now())
         .orThrow();
   }
+
+  @Test
+  void a_job_runs_for_a_fix_once_its_crashing_dependency_has_failed_again() {
+    String file =
+        FILE.replace("depends_on: [pg]", "depends_on: [migrate]")
+            .replace(
+                "  worker:",
+                "  migrate: {image: 'job:1', depends_on: [worker], deploy: {mode: replicated-job}}\n  worker:");
+    shop.deploy(file);
+    world.pass(10);
+    world.end(world.running("shop_migrate"), TaskState.COMPLETE);
+    assertThat(verdict()).isEqualTo(Rollout.CONVERGED);
+    crashLoop("shop_worker");
+    world.hang(task -> image(task).equals("worker:1"));
+    assertThat(release(file.replace("web:1", "web:2"))).isEqualTo(Rollout.PROGRESSING);
+    assertThat(world.running("shop_migrate")).as("the release may mend the worker").isEmpty();
+
+    world.end(
+        world.tasks("shop_worker").stream()
+            .filter(task -> DesiredState.isWanted(task) && !task.state().isTerminal())
+            .toList(),
+        TaskState.FAILED);
+    world.pass(5);
+    assertThat(world.running("shop_migrate")).hasSize(1);
+    world.end(world.running("shop_migrate"), TaskState.COMPLETE);
+    assertThat(verdict()).isEqualTo(Rollout.CONVERGED);
+    assertThat(world.running("shop_web")).extracting(this::image).containsOnly("web:2");
+  }
 }

@@ -44,6 +44,9 @@ public final class Disks implements NodeDisks {
   public final Map<String, List<String>> written = new HashMap<>();
   public boolean oneEngine;
 
+  /** The nodes that need long to tell what tasks have written. */
+  public final Set<String> slow = new HashSet<>();
+
   /** The nodes that cannot read the files whose digests are asked for. */
   public final Set<String> unreadable = new HashSet<>();
 
@@ -67,6 +70,20 @@ public final class Disks implements NodeDisks {
 
   @Override
   public Inventory ask(Collection<Node> nodes, DataQuery query) {
+    Inventory all = askPatiently(nodes, query);
+    Map<NodeId, DataReport> reports = new HashMap<>(all.reports());
+    Map<NodeId, String> reasons = new HashMap<>(all.silent());
+    for (Node node : nodes) {
+      if (query.written().isPresent() && slow.contains(node.hostname())) {
+        reports.remove(node.id());
+        reasons.put(node.id(), "does not answer");
+      }
+    }
+    return new Inventory(reports, reasons);
+  }
+
+  @Override
+  public Inventory askPatiently(Collection<Node> nodes, DataQuery query) {
     Map<NodeId, DataReport> reports = new HashMap<>();
     Map<NodeId, String> reasons = new HashMap<>();
     for (Node node : nodes) {

@@ -196,16 +196,31 @@ record DataLoss(Stack before, Stack after, DesiredStack wanted, DataHistory hist
 
   /** What tasks have written where the image's code stands in for a mount ends with them. */
   private Optional<Loss> ownFiles(Service next) {
-    List<String> files = wanted.dataScan().writtenBy(next.name());
-    return before
+    if (before
         .service(next.name())
-        .filter(old -> !files.isEmpty() && !TaskStaleness.isSameRelease(old, next))
-        .map(_ ->
-            new Loss(
-                next.name(),
-                next.name() + ":files",
-                "its tasks have written %s outside any volume, and a new task starts without that"
-                    .formatted(Words.names(files)),
-                "To keep such files, fetch them with \"docker cp\", and give them a volume"));
+        .filter(old -> !TaskStaleness.isSameRelease(old, next))
+        .isEmpty()) {
+      return Optional.empty();
+    }
+    String name = next.name() + ":files";
+    List<String> files = wanted.dataScan().writtenBy(next.name());
+    if (files.isEmpty()) {
+      return wanted
+          .dataScan()
+          .whyWrittenIsUnknown(before, next.name())
+          .map(why ->
+              new Loss(
+                  next.name(),
+                  name,
+                  why + ", so its tasks may have written files that a new task lacks",
+                  "Try again when that node answers, or is Down"));
+    }
+    return Optional.of(
+        new Loss(
+            next.name(),
+            name,
+            "its tasks have written %s outside any volume, and a new task starts without that"
+                .formatted(Words.names(files)),
+            "To keep such files, fetch them with \"docker cp\", and give them a volume"));
   }
 }

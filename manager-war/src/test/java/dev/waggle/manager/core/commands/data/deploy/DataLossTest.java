@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.stack.ClientDirectory;
 import dev.waggle.protocol.data.DataReport.Content;
 import java.util.List;
@@ -151,5 +152,31 @@ class DataLossTest extends MovedProject {
         .hasMessageContaining("/app/db.sqlite3");
     build(3);
     assertNeedsConsent("shop_web:files", next);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"slow", "silent", "down", "elsewhere"})
+  void a_late_answer_about_written_files_is_no_verdict(String trouble) {
+    directories.put(".", ClientDirectory.UNREAD.withCodeFile(Optional.of("app.py")));
+    build(1);
+    release(BUILT);
+    String node = world.nodesOf("shop_web").getFirst();
+    disks.written.put("shop_web", trouble.equals("slow") ? List.of("/app/db.sqlite3") : List.of());
+    build(2);
+    switch (trouble) {
+      case "slow" -> {
+        disks.slow.addAll(List.of("n1", "n2", "n3"));
+        assertThatThrownBy(() -> deploy(BUILT)).hasMessageContaining("/app/db.sqlite3");
+        disks.written.clear();
+      }
+      case "silent" -> {
+        disks.silent.add(node);
+        assertThatThrownBy(() -> deploy(BUILT)).hasMessageContaining(node + " does not answer");
+        assertNeedsConsent("shop_web:files", BUILT);
+      }
+      case "down" -> world.set(node, NodeState.DOWN);
+      default -> disks.silent.add(node.equals("n2") ? "n3" : "n2");
+    }
+    assertThat(deploy(BUILT).useData()).isEmpty();
   }
 }

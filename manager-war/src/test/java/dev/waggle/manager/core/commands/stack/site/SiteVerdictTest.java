@@ -362,4 +362,18 @@ class SiteVerdictTest extends SiteDeploys {
 
     assertThat(tracker.statuses().getFirst().state()).isEqualTo(SiteStatus.State.UP);
   }
+
+  @Test
+  void a_check_of_the_image_counts_and_one_that_is_disabled_is_not_missed() {
+    String file =
+        DECLARED.replace(
+            "services:\n",
+            "services:\n  worker: {image: 'w:1'}\n  mail: {image: m, healthcheck: {disable: true}}\n");
+    deploy(file, http(200));
+    assertThat(last.unchecked().orElseThrow()).contains("shop_worker").doesNotContain("shop_mail");
+    SiteCheck.Request request = rollOut(file.replace("w:1", "w:2"));
+    shop.world.reportContainers(shop.world.running("shop_worker"), own -> own.withChecked(true));
+    follow(request, _ -> http(200));
+    assertThat(last.unchecked()).isEmpty();
+  }
 }
