@@ -116,13 +116,9 @@ public final class Words {
         .replaceFirst("\\.?0*$", "");
   }
 
-  /** Formats the author of a change, such as "anna (root @ NODE)". */
-  public static String actor(String by) {
-    return actor(by, caller -> caller);
-  }
-
   /**
-   * Only uid 0 gets a name: it is root on every machine.
+   * Formats the author of a change, such as "anna (root @ NODE)". Only uid 0 gets a name: it is
+   * root on every machine.
    *
    * @param wording rewrites the authenticated caller, such as "root @ NODE"
    */

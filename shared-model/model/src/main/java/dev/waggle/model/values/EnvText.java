@@ -76,10 +76,6 @@ public final class EnvText {
     return text;
   }
 
-  public boolean isRaw() {
-    return raw;
-  }
-
   public List<Line> lines() {
     return Collections.unmodifiableList(lines);
   }

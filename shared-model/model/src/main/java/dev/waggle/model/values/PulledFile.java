@@ -76,7 +76,7 @@ public record PulledFile(
         String next = sheet.digestOf(value);
         if (own.equals(next)) {
           digests.put(name, next);
-        } else if (!own.equals(last) && isCurrent(key, last, value)) {
+        } else if (!own.equals(last) && isOwnEdit(key, own, last, value)) {
           digests.put(name, next);
           edits.add(key);
         } else if (role == FileRole.VARIABLES && isWithheld.test(name, value)) {
@@ -88,7 +88,9 @@ public record PulledFile(
           value.filter(StackValue::byKey).ifPresent(_ -> byKey.add(key));
           losesData |=
               mine.containsKey(name)
-                  && (known.isEmpty() || !own.equals(last) || isPending(key, own));
+                  && (known.isEmpty()
+                      || !own.equals(last)
+                      || sheet.pendingDigest(key).equals(Optional.of(own)));
         }
       }
       digests.values().removeIf(ValueSheet.ABSENT::equals);
@@ -99,22 +101,24 @@ public record PulledFile(
       return new PulledFile(content, digests, edits, withheld, byKey, losesData);
     }
 
-    /** Whether nobody else has changed the value since the checkout has sent or pulled it. */
-    private boolean isCurrent(ValueKey key, String last, Optional<StackValue> value) {
-      String digest = sheet.digestOf(value);
-      boolean isOwnVariable =
+    /** An edit of a value that the checkout's failed release has brought counts, too. */
+    private boolean isOwnEdit(ValueKey key, String own, String last, Optional<StackValue> value) {
+      String effective = sheet.digestOf(value);
+      boolean hasSetShell =
           value.filter(one -> one.key().isShell()).isPresent()
-              && digest.equals(base.getOrDefault("", Map.of()).get(key.name()));
-      return last.equals(digest)
-          || (isOwnVariable && last.equals(sheet.digestOf(sheet.get(key))))
-          || isPending(key, last);
-    }
-
-    private boolean isPending(ValueKey key, String digest) {
-      return Optional.ofNullable(sheet.pending().get(key))
-          .flatMap(RevisedValue::value)
-          .filter(one -> sheet.digestOf(Optional.of(one)).equals(digest))
-          .isPresent();
+              && effective.equals(base.getOrDefault("", Map.of()).get(key.name()));
+      ThreeWay comparison =
+          new ThreeWay(
+              own,
+              sheet.digestOf(sheet.get(key)),
+              effective,
+              sheet.pendingDigest(key),
+              Optional.of(last),
+              Optional.empty(),
+              false,
+              hasSetShell,
+              false);
+      return comparison.isOwnEdit() || comparison.hasSentPending();
     }
 
     /** What is in force: a variable from a shell takes the place of its line. */

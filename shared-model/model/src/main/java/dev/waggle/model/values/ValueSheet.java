@@ -233,6 +233,11 @@ public final class ValueSheet {
     return pending;
   }
 
+  /** Empty unless a value, or its removal, is pending. */
+  public Optional<String> pendingDigest(ValueKey key) {
+    return Optional.ofNullable(pending.get(key)).map(one -> digestOf(one.value()));
+  }
+
   public Map<String, Map<String, String>> committed() {
     return committed;
   }

@@ -6,6 +6,7 @@ import dev.waggle.model.values.EnvText;
 import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.FileRole;
 import dev.waggle.model.values.StackValue;
+import dev.waggle.model.values.ThreeWay;
 import dev.waggle.model.values.ValueKey;
 import dev.waggle.model.values.ValueSheet;
 import java.time.Instant;
@@ -157,7 +158,7 @@ final class FileMerge {
             digest,
             sheet.digestOf(stored),
             sheet.digestOf(effective),
-            merging.pendingDigest(key),
+            sheet.pendingDigest(key),
             in.apply(base),
             in.apply(sheet.committed()),
             isClean(key.file()),

@@ -32,10 +32,6 @@ record Merging(
     return isKey ? Map.of() : checkout().digestsFor(sheet.base());
   }
 
-  Optional<String> pendingDigest(ValueKey key) {
-    return Optional.ofNullable(sheet.pending().get(key)).map(one -> sheet.digestOf(one.value()));
-  }
-
   /**
    * The same content keeps its author: a pulled value of a key must not become an administrator's.
    */

@@ -101,7 +101,7 @@ final class ShellMerge {
       report.blank(key);
     } else if (!isOwn
         && sheet.wasReplaced(digest)
-        && !merging.pendingDigest(key).equals(Optional.of(digest))) {
+        && !sheet.pendingDigest(key).equals(Optional.of(digest))) {
       report.conflict(key, effective);
     } else {
       merging.take(

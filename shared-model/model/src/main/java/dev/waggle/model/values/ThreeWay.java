@@ -1,6 +1,5 @@
-package dev.waggle.manager.core.commands.stackvalues;
+package dev.waggle.model.values;
 
-import dev.waggle.model.values.ValueSheet;
 import java.util.Optional;
 
 /**
@@ -15,7 +14,7 @@ import java.util.Optional;
  * @param hasSetShell whether the hiding variable came from this checkout
  * @param wasReplaced whether somebody has replaced this very value on purpose
  */
-record ThreeWay(
+public record ThreeWay(
     String mine,
     String stored,
     String effective,
@@ -25,7 +24,7 @@ record ThreeWay(
     boolean isClean,
     boolean hasSetShell,
     boolean wasReplaced) {
-  enum Outcome {
+  public enum Outcome {
     SAME,
     /** Only the checkout has changed it. */
     TAKE,
@@ -34,15 +33,15 @@ record ThreeWay(
     CONFLICT
   }
 
-  Outcome outcome() {
+  public Outcome outcome() {
     boolean isUnchanged = is(base, mine);
     if (mine.equals(effective)) {
       return mine.equals(stored) || isUnchanged ? Outcome.SAME : Outcome.TAKE;
     }
     boolean isLacking = mine.equals(ValueSheet.ABSENT);
-    if (is(base, effective)
+    if (isOwnEdit()
         || (isClean && is(committed, effective))
-        || (!isUnchanged && is(base, stored) && (hasSetShell || isLacking))
+        || (!isUnchanged && isLacking && is(base, stored))
         || (!isLacking && is(pending, mine))) {
       return Outcome.TAKE;
     }
@@ -60,8 +59,13 @@ record ThreeWay(
         : Outcome.TAKE;
   }
 
+  /** Whether the checkout has changed the value since its record, and nobody else has. */
+  boolean isOwnEdit() {
+    return !is(base, mine) && (is(base, effective) || (hasSetShell && is(base, stored)));
+  }
+
   /** Whether the failed release came from this checkout, or from its commit. */
-  boolean hasSentPending() {
+  public boolean hasSentPending() {
     return pending
         .filter(value -> !value.equals(ValueSheet.ABSENT))
         .filter(value -> is(base, value) || (isClean && is(committed, value)))
