@@ -167,21 +167,26 @@ final class SentDirectories {
               "keeps the private %s, which this checkout lacks. To remove such a file, first deploy it empty"
                   .formatted(Words.names(kept))));
     }
+    // Another client may compress the same files to other bytes.
+    boolean isUnchanged = before.equals(Optional.of(archive));
     supplies.stream()
         .filter(supply -> supply.secret() && supply.input().kind() == Input.Kind.FILE)
         .map(supply -> supply.input().name())
         .filter(file ->
             archive.entries().containsKey(ProjectPaths.relative("/" + archive.path(), "/" + file)))
-        .forEach(file ->
-            notes.add(
-                note(
-                    bind,
-                    Note.Level.WARNING,
-                    "holds the secret "
-                        + file
-                        + ", and a config can be read back: move that file out")));
-    // Another client may compress the same files to other bytes.
-    boolean isUnchanged = before.equals(Optional.of(archive));
+        .map(file ->
+            note(
+                bind,
+                Note.Level.WARNING,
+                "holds the secret " + file + ", and a config can be read back: move that file out"))
+        .forEach(note -> {
+          // What is deployed already must not hold up another change.
+          if (!isUnchanged) {
+            throw RejectedException.badParameter(note.format());
+          }
+          notes.add(note);
+        });
+
     return new ConfigSpec(
         Optional.of(name),
         Optional.of(Map.of(Labels.STACK, stack.name())),

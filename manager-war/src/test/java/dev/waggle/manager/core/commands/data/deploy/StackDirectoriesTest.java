@@ -228,11 +228,11 @@ class StackDirectoriesTest extends MovedProject {
   }
 
   @Test
-  void a_secret_among_the_files_is_named() {
+  void a_secret_among_the_files_is_refused() {
     conf("laptop", "key=1");
     shop.files.put("conf/key", "1");
-    assertThat(deploy(READER + "\nsecrets: {key: {file: conf/key}}").notes().toString())
-        .contains("holds the secret conf/key");
+    assertThatThrownBy(() -> deploy(READER + "\nsecrets: {key: {file: conf/key}}"))
+        .hasMessageContaining("holds the secret conf/key");
   }
 
   @Test
