@@ -54,4 +54,5 @@ networks:
 volumes:
   rows:
   old-rows:
+  new-rows:
   cache:

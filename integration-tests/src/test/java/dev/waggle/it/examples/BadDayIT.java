@@ -41,6 +41,7 @@ class BadDayIT {
     BAD_RELEASE("RELEASE=%s STATUS='500 No'" + DEPLOY + " --no-rollback-on-failure"),
     ROLLBACK("waggle stack rollback --yes --timeout 3m"),
     RELEASE_ON_OLD_DATA("RELEASE=%s DATA=old-rows" + DEPLOY),
+    RELEASE_ON_NEW_DATA("RELEASE=%s DATA=new-rows" + DEPLOY),
     STOP("waggle stack stop web"),
     START("waggle stack start --timeout 3m"),
     RESTART("waggle stack restart --timeout 3m web"),
@@ -106,7 +107,7 @@ class BadDayIT {
     user.run("docker node update --label-add goes=true --label-add cache=true " + name(GOES));
     user.run("docker network create -d overlay inside");
     user.run(ENV + "DATA=old-rows" + DEPLOY);
-    user.run(ENV + DEPLOY);
+    user.run(ENV + DEPLOY + " --use-data shop_old-rows");
   }
 
   private static String name(int host) {
@@ -152,6 +153,7 @@ class BadDayIT {
             .replace("%", "%%");
     boolean needsConsent =
         verb == Verb.RELEASE_ON_OLD_DATA
+            || verb == Verb.RELEASE_ON_NEW_DATA
             || (state == State.AFTER_A_RESET && verb != Verb.STOP && verb != Verb.RUN);
     boolean isWorse = verb != Verb.STOP && before.isServed() && !after.isServed();
 
@@ -181,6 +183,14 @@ class BadDayIT {
     if (state == State.ANOTHER_SERVICE_STOPPED
         && (verb == Verb.GOOD_RELEASE || verb == Verb.ROLLBACK)) {
       rules.assertThat(said).as(scene + "it starts nothing").contains("shop_worker stays stopped");
+    }
+    if (state == State.ANOTHER_SERVICE_STOPPED && verb != Verb.START) {
+      rules
+          .assertThat(
+              user.run(
+                  "docker service inspect -f '{{.Spec.Mode.Replicated.Replicas}}' shop_worker"))
+          .as(scene + "what was stopped stays so")
+          .isEqualTo("0");
     }
     if (verb == Verb.RUN) {
       rules

@@ -1,9 +1,14 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
+import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.DataHistory;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +24,9 @@ import java.util.stream.Stream;
  *
  * @param specs of all services of the stack, as they will be
  * @param byHand the services that a person has stopped, and that stay so
+ * @param renamed the stopped services that are removed, by the name of their successor
  */
-record KeptStops(List<ServiceSpec> specs, Set<String> byHand) {
+record KeptStops(List<ServiceSpec> specs, Set<String> byHand, Map<String, ServiceSpec> renamed) {
   /**
    * @param written the specs that replace or join those of the stack
    * @param starts whether a person has chosen to start the service of that name
@@ -34,11 +40,51 @@ record KeptStops(List<ServiceSpec> specs, Set<String> byHand) {
             .map(ServiceSpec::nameOrEmpty)
             .collect(Collectors.toSet());
     written.forEach(spec -> specs.put(spec.nameOrEmpty(), spec));
-    return new KeptStops(List.copyOf(specs.values()), byHand);
+    return new KeptStops(List.copyOf(specs.values()), byHand, Map.of());
+  }
+
+  /** Also keeps a stopped service that gets another name. */
+  static KeptStops of(Stack stack, DesiredStack wanted, boolean starts) {
+    KeptStops kept = of(stack, wanted.services(), _ -> starts);
+    Set<String> staying = new HashSet<>(wanted.inactive());
+    wanted.services().forEach(spec -> staying.add(spec.nameOrEmpty()));
+    List<ServiceSpec> leaving =
+        kept.specs.stream()
+            .filter(
+                old -> !staying.contains(old.nameOrEmpty()) && wanted.removes(old.nameOrEmpty()))
+            .filter(old -> kept.keeps(old) || Stopped.isByReset(old))
+            .toList();
+    Map<String, ServiceSpec> renamed = new HashMap<>();
+    for (ServiceSpec spec : wanted.services()) {
+      if (stack.service(spec.nameOrEmpty()).isEmpty()) {
+        leaving.stream()
+            .filter(old -> isLike(old, spec))
+            .forEach(old -> renamed.put(spec.nameOrEmpty(), old));
+      }
+    }
+    return new KeptStops(kept.specs, kept.byHand, renamed);
+  }
+
+  private static boolean isLike(ServiceSpec old, ServiceSpec next) {
+    return old.isJob() == next.isJob()
+        && (DataUse.repository(old).equals(DataUse.repository(next))
+            || !Collections.disjoint(data(old), data(next)));
+  }
+
+  private static List<String> data(ServiceSpec spec) {
+    return DataUse.writes(Stopped.start(spec)).stream().map(DataHistory.Write::data).toList();
   }
 
   boolean keeps(ServiceSpec spec) {
-    return byHand.contains(spec.nameOrEmpty());
+    return byHand.contains(spec.nameOrEmpty()) || renamed.containsKey(spec.nameOrEmpty());
+  }
+
+  /** For a service that it keeps. */
+  ServiceSpec stop(ServiceSpec spec) {
+    ServiceSpec old = renamed.get(spec.nameOrEmpty());
+    return old != null && Stopped.isByReset(old)
+        ? Stopped.stopForReset(spec, Stopped.resetData(old))
+        : Stopped.stop(spec);
   }
 
   /**
@@ -46,7 +92,7 @@ record KeptStops(List<ServiceSpec> specs, Set<String> byHand) {
    * for it, or else to those with its image, or else to all.
    */
   boolean defers(ServiceSpec job) {
-    if (byHand.isEmpty() || !job.isJob() || Labels.policies(job).cron().isPresent()) {
+    if (!job.isJob() || Labels.policies(job).cron().isPresent()) {
       return false;
     }
     return Stream.<Predicate<ServiceSpec>>of(

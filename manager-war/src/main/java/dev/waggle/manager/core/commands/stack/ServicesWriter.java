@@ -228,7 +228,7 @@ record ServicesWriter(
   /** A rollback runs no job, so it has none to defer. */
   private Step stopped(Step step, KeptStops stops) {
     if (stops.keeps(step.spec())) {
-      return new Step(Stopped.stop(step.spec()), step.running(), step.fields());
+      return new Step(stops.stop(step.spec()), step.running(), step.fields());
     }
     boolean wouldRun = wanted.target().isEmpty() || step.stopped().isPresent();
     return wouldRun && stops.defers(step.spec())

@@ -77,7 +77,7 @@ record StackWriter(
     DeployPinner data = new DeployPinner(draft, context, before, wanted);
     data.prepare();
     List<String> leftOver = services.prune();
-    int unchanged = services.writeAll(KeptStops.of(before, wanted.services(), _ -> startsStopped));
+    int unchanged = services.writeAll(KeptStops.of(before, wanted, startsStopped));
     Stack after = new Stack(draft.state(), before.name());
     writer.notes.addAll(sites.check(after));
     writer.notes.addAll(sites.unreadableRules(after));

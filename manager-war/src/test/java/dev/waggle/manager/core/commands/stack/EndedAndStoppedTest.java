@@ -129,6 +129,22 @@ class EndedAndStoppedTest {
   }
 
   @Test
+  void a_renamed_service_stays_stopped_until_a_start() {
+    shop.rollOut(APP);
+    type(STOP, WEB);
+
+    assertThat(shop.deploy(APP.replace("web: {", "site: {") + "  new: {image: new}").stopped())
+        .contains(List.of(MIGRATE, "shop_site"));
+    passes();
+    assertThat(world.running("shop_new")).hasSize(1);
+
+    type(START);
+    shop.end(MIGRATE, TaskState.COMPLETE);
+    shop.converge();
+    assertThat(images("shop_site")).containsExactly("web:1");
+  }
+
+  @Test
   void a_stopped_tool_holds_up_no_release() {
     shop.rollOut(APP);
     type(STOP, "shop_admin");
