@@ -18,6 +18,7 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.testing.SeedShare;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Every verb in every bad state, unattended and without options. A verb may be refused, but no
  * state after it breaks a rule. {@code BadDayIT} checks what needs a real proxy.
  */
+@Tag(SeedShare.TAG)
 class BadStatesTest {
   private static final String DB = "shop_db";
   private static final String WEB = "shop_web";
@@ -98,10 +101,12 @@ class BadStatesTest {
   @EnumSource
   void every_verb_keeps_the_rules(State state) {
     Random random = new Random(state.ordinal());
-    for (Verb verb : Verb.values()) {
+    Verb[] verbs = Verb.values();
+    int[] seconds = random.ints(verbs.length, 0, verbs.length).toArray();
+    for (long first : SeedShare.current().of(0, verbs.length).toArray()) {
       Day day = new Day(state);
-      day.run(verb);
-      day.run(Verb.values()[random.nextInt(Verb.values().length)]);
+      day.run(verbs[(int) first]);
+      day.run(verbs[seconds[(int) first]]);
       if (state != State.AFTER_A_RESET) {
         day.recover();
       }
