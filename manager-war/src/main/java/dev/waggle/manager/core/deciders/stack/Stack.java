@@ -132,10 +132,14 @@ public record Stack(ClusterState state, String name) {
     if (revision.source().isPresent() && !revision.leftOver().contains(service)) {
       return Optional.of(revision);
     }
-    long from =
+    // A rollback also restores a service that its target has left out, if that has changed since.
+    long previous = revision.number() - 1;
+    boolean isSpared =
         revision.leftOver().contains(service)
-            ? revision.number() - 1
-            : revision.summary().target().orElse(revision.number() - 1);
+            && revisions().stream()
+                .filter(one -> one.number() == previous)
+                .anyMatch(one -> one.specOf(service).equals(revision.specOf(service)));
+    long from = isSpared ? previous : revision.summary().target().orElse(previous);
     return revisions().stream()
         .filter(one -> one.number() <= from)
         .findFirst()

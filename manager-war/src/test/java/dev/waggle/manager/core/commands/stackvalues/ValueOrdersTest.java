@@ -95,6 +95,21 @@ class ValueOrdersTest extends Team {
   }
 
   @Test
+  void it_works_after_a_rollback_to_a_deploy_with_only() {
+    anna.edit(".env", "live-1", "live-2")
+        .with(StackSource.ONLY_FILE, "services: {worker: {profiles: [--only]}}");
+    assertThat(anna.deploy(it -> it.withCompose(List.of(StackSource.ONLY_FILE)))).isTrue();
+    shop.converge();
+    assertThat(job.edit("compose.yaml", "worker:1", "worker:2").deploy()).isTrue();
+    failAndGoBack(job);
+
+    assertThat(ben.set(Assignment.set("DEBUG", "no"))).as(ben.said).isTrue();
+
+    assertThat(env("worker")).contains("DEBUG=no");
+    assertThat(image("worker")).isEqualTo("worker:1");
+  }
+
+  @Test
   void it_releases_nothing_that_only_has_left_out() {
     anna.edit("compose.yaml", "worker:1", "worker:2")
         .edit("compose.yaml", "[key]", "[key]\n    user: a");
