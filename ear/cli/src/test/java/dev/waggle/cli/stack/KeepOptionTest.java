@@ -138,6 +138,16 @@ class KeepOptionTest {
   }
 
   @Test
+  void only_sends_the_variable_that_has_chosen_the_files() throws IOException {
+    session.file("web.env", "A=1");
+    session.answer("defaults", Session.json(200, "{'Dialect':'compose','Rules':2,'Kept':{}}"));
+    session.environment.putAll(
+        Map.of("COMPOSE_FILE", "big.yaml", "COMPOSE_PROFILES", "backup", "PORT", "80", "PW", "a"));
+
+    assertThat(deploy("--only backup ").variables()).containsEntry("COMPOSE_FILE", "big.yaml");
+  }
+
+  @Test
   void the_option_is_refused_by_a_leader_that_cannot_keep() {
     assertThat(deploy("--keep --empty PW ").set()).contains(List.of(Assignment.set("PW", "")));
     session.answer("defaults", Session.json(200, "{'Dialect':'compose','Rules':1}"));

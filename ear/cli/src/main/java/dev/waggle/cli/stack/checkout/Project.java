@@ -17,6 +17,7 @@ import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.validation.SpecValidator;
 import dev.waggle.model.values.Checkout;
 import dev.waggle.model.values.FileRole;
+import dev.waggle.model.values.ValueKey;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -295,6 +296,10 @@ public final class Project implements Sources {
       }
     }
     kept.ifPresent(values -> values.names().watched().forEach(this::variable));
+    if (chosen.compose().equals(List.of(StackSource.ONLY_FILE))) {
+      // The last load was given the files, but the leader has to find them.
+      List.of(ValueKey.FILES, "COMPOSE_PATH_SEPARATOR").forEach(this::variable);
+    }
     // The leader knows the stack's choice. Sending it back would undo a changed line of .env.
     return (kept.isPresent() ? chosen : request)
         .withDirectory(request.directory())
