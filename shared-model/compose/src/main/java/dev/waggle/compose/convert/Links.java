@@ -70,7 +70,7 @@ final class Links {
   private void read(String key, Value written) {
     if (!written.isPresent() || stack.isDocker()) {
       stack.warnNoEffect(
-          written, "in this stack: deploy with --dialect compose , or use aliases and depends_on");
+          written, "in this stack: deploy with --dialect compose, or use aliases and depends_on");
       return;
     }
     for (Value item : stack.reader.read(written.node(), KeyType.listOf(Scalar.NAME)).items()) {
