@@ -10,6 +10,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.values.Environments;
 import dev.waggle.protocol.Paths;
@@ -50,7 +51,8 @@ public final class DownCommand extends StackCommand.WithTimeout {
     String name = stack.name(call, api);
     api.call("GET", Paths.SETTINGS, ""); // fails at Docker's own swarm, whose stacks are not meant
     List<Service> services = api.servicesOf(name);
-    int values = volumes && api.storesValues(name) ? api.values(name).size() : 0;
+    Optional<KeptNames> kept = volumes ? api.defaults(name).kept() : Optional.empty();
+    int values = kept.isPresent() ? api.values(name).size() : 0;
     Optional<StackVolumes> doomed =
         volumes
             ? Optional.of(StackVolumes.find(stack, services, values > 0, call, api))
@@ -59,8 +61,7 @@ public final class DownCommand extends StackCommand.WithTimeout {
         found.confirm(
             terminal,
             values,
-            Environments.option(
-                name, values == 0 ? "" : api.defaults(name).kept().orElseThrow().environment()),
+            Environments.option(name, values == 0 ? "" : kept.orElseThrow().environment()),
             yes));
     int exit = new Switches(name, api, terminal).stop(services);
     boolean found = false;

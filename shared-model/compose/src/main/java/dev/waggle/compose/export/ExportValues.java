@@ -39,7 +39,7 @@ final class ExportValues {
   static String image(Object service) {
     String running = text(service, "TaskTemplate.ContainerSpec.Image");
     List<String> runningKeys =
-        Stream.of(running, running.replaceFirst("@.*", "")).map(ImageReference::key).toList();
+        Stream.of(running, ImageReference.withoutDigest(running)).map(ImageReference::key).toList();
     return at(service, "Labels")
         .map(labels -> (String) ((Map<?, ?>) labels).get(Labels.STACK_IMAGE))
         .filter(written -> runningKeys.contains(ImageReference.key(written)))

@@ -112,7 +112,7 @@ public final class ImageReference {
     return text.indexOf('@') >= 0;
   }
 
-  private static String withoutDigest(String text) {
+  public static String withoutDigest(String text) {
     return hasDigest(text) ? text.substring(0, text.indexOf('@')) : text;
   }
 

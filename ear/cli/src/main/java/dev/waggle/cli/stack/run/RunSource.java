@@ -106,7 +106,8 @@ final class RunSource {
         BuiltImages.storedImage(deployed)
             .map(stored -> deployed.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, stored))
             .orElse(deployed.imageOrEmpty());
-    String compared = ImageReference.hasDigest(image) ? running : running.replaceFirst("@.*", "");
+    String compared =
+        ImageReference.hasDigest(image) ? running : ImageReference.withoutDigest(running);
     if (ImageReference.repository(image).isPresent()
         && BuiltImages.storedImage(written).filter(image::equals).isEmpty()
         && !ImageReference.key(image).equals(ImageReference.key(compared))) {

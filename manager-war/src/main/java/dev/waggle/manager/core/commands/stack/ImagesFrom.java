@@ -119,7 +119,7 @@ public record ImagesFrom(Stack stack, Stack other) {
                 "stack %s runs %s, but these files give %s: make them agree, or leave this service out with --only"
                     .formatted(
                         other.name(),
-                        withoutDigest(theirs),
+                        ImageReference.withoutDigest(theirs),
                         written.isEmpty() ? "a build" : written)));
       } else if (!StoredImageName.isReserved(theirs) && !ImageReference.hasDigest(theirs)) {
         notes.add(
@@ -149,11 +149,8 @@ public record ImagesFrom(Stack stack, Stack other) {
     }
     return ImageReference.key(written)
         .equals(
-            ImageReference.key(ImageReference.hasDigest(written) ? theirs : withoutDigest(theirs)));
-  }
-
-  private static String withoutDigest(String image) {
-    return image.replaceFirst("@.*", "");
+            ImageReference.key(
+                ImageReference.hasDigest(written) ? theirs : ImageReference.withoutDigest(theirs)));
   }
 
   private Optional<ServiceSpec> twin(ServiceSpec spec) {

@@ -9,8 +9,6 @@ import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.task.TaskState;
-import java.util.List;
-import java.util.Optional;
 
 /** Tells servers, which must never end, from workers, which may end with 0 and start again. */
 public final class Workers {
@@ -24,7 +22,7 @@ public final class Workers {
         || spec.taskTemplateOrEmpty()
             .containerOrEmpty()
             .healthcheck()
-            .filter(check -> !check.test().equals(Optional.of(List.of("NONE"))))
+            .filter(check -> !check.isDisabled())
             .isPresent();
   }
 

@@ -6,6 +6,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.site.TraefikLabels;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.network.ResolutionMode;
@@ -65,10 +66,7 @@ final class LostRequests {
 
   /** A check without a test adjusts the image's own. */
   private static boolean lacksHealthCheck(ContainerSpec container) {
-    return container
-        .healthcheck()
-        .map(check -> check.test().equals(Optional.of(List.of("NONE"))))
-        .orElse(true);
+    return container.healthcheck().map(Healthcheck::isDisabled).orElse(true);
   }
 
   /** The rule of {@code examples/https/api.lua}, which turns lbswarm on for all other services. */

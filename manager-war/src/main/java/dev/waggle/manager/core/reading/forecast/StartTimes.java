@@ -56,9 +56,7 @@ record StartTimes(long usual, long first) {
   }
 
   private static long firstCheck(Healthcheck check) {
-    boolean isQuick =
-        check.test().equals(Optional.of(List.of("NONE")))
-            || !check.startPeriod().orElse(Duration.ZERO).isZero();
+    boolean isQuick = check.isDisabled() || !check.startPeriod().orElse(Duration.ZERO).isZero();
     return isQuick ? 0 : inWholeSeconds(check.intervalOrDefault().toMillis());
   }
 

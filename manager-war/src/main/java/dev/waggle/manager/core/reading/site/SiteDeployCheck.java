@@ -215,8 +215,8 @@ record SiteDeployCheck(
         .taskTemplateOrEmpty()
         .containerOrEmpty()
         .healthcheck()
-        .flatMap(Healthcheck::test)
-        .equals(Optional.of(List.of("NONE")));
+        .filter(Healthcheck::isDisabled)
+        .isPresent();
   }
 
   private boolean answersFor(Watched watched, String service) {

@@ -37,6 +37,11 @@ public record Healthcheck(
     test = test.map(Copies::of);
   }
 
+  /** Whether it turns the image's check off. */
+  public boolean isDisabled() {
+    return test.equals(Optional.of(List.of("NONE")));
+  }
+
   public Duration intervalOrDefault() {
     return interval.filter(set -> !set.isZero()).orElse(DEFAULT_INTERVAL);
   }
