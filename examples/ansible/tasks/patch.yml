@@ -146,7 +146,9 @@
 - name: Stop at a drain that has not ended
   ansible.builtin.assert:
     that: drain is skipped or drain.rc | default(1) == 0
-    fail_msg: "{{ drain.stderr_lines | default([]) + ['This machine was not patched, and has its tasks back. For a long job or a slow drain, raise patch_timeout.'] }}"
+    fail_msg: >-
+      {{ drain.stderr_lines | default([])
+         + ['This machine was not patched, and has its tasks back. For a long job or a slow drain, raise patch_timeout.'] }}
     quiet: true
 
 - name: Stop at a failed upgrade
