@@ -62,9 +62,13 @@ class LeaderProbeTest {
     return read().status() == 200 && read().status() == 200 && link.accepted.get() == before;
   }
 
+  /** Waits for the gate's close, which pools the connection. Else the next read may overtake it. */
   private Answer read() throws IOException {
     try (Wire wire = follower.connect()) {
-      return wire.get("/tasks");
+      Answer answer = wire.get("/tasks");
+      wire.halfClose();
+      assertThat(wire.in.read()).isEqualTo(-1);
+      return answer;
     }
   }
 
