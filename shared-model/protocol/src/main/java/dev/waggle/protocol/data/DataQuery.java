@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param sizes whether to report the last sizes of the data, and measure again in the background
  * @param written by service, the directories in which to look for files that its tasks have written
  *     into their containers; none stands for the working directory
+ * @param directory also report the containers that Compose has created from this directory
  */
 public record DataQuery(
     List<String> volumes,
@@ -25,10 +26,20 @@ public record DataQuery(
     Map<String, List<String>> files,
     Optional<List<String>> adopted,
     boolean sizes,
-    Optional<Map<String, List<String>>> written) {
+    Optional<Map<String, List<String>>> written,
+    Optional<String> directory) {
   public DataQuery(
       List<String> volumes, List<String> paths, List<String> images, List<String> projects) {
-    this(volumes, paths, images, projects, Map.of(), Optional.empty(), false, Optional.empty());
+    this(
+        volumes,
+        paths,
+        images,
+        projects,
+        Map.of(),
+        Optional.empty(),
+        false,
+        Optional.empty(),
+        Optional.empty());
   }
 
   public static DataQuery ofFiles(Map<String, List<String>> files) {
@@ -40,6 +51,7 @@ public record DataQuery(
         files,
         Optional.empty(),
         false,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -52,11 +64,13 @@ public record DataQuery(
         Map.of(),
         Optional.of(volumes),
         false,
+        Optional.empty(),
         Optional.empty());
   }
 
   public DataQuery withSizes(boolean wanted) {
-    return new DataQuery(volumes, paths, images, projects, files, adopted, wanted, written);
+    return new DataQuery(
+        volumes, paths, images, projects, files, adopted, wanted, written, directory);
   }
 
   public DataQuery withWritten(Map<String, List<String>> directories) {
@@ -68,7 +82,12 @@ public record DataQuery(
         files,
         adopted,
         sizes,
-        Optional.of(directories).filter(all -> !all.isEmpty()));
+        Optional.of(directories).filter(all -> !all.isEmpty()),
+        directory);
+  }
+
+  public DataQuery withDirectory(Optional<String> wanted) {
+    return new DataQuery(volumes, paths, images, projects, files, adopted, sizes, written, wanted);
   }
 
   public DataQuery {

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param storage equal for nodes that share one engine, and only for those
  * @param volumes the queried volumes that exist on the node's own disk
  * @param paths one entry for each queried path
- * @param containers all containers, running or not, with a queried mount or project
+ * @param containers all containers, running or not, with a queried mount, project or directory
  * @param imageVolumes the {@code VOLUME}s of each image of the query that the node has
  * @param remoteVolumes the volumes, queried by full name, that are on a file server or use a
  *     plugin. A spec does not reveal this for an external volume
@@ -102,6 +102,7 @@ public record DataReport(
    * @param task the task id; empty unless the container is a swarm task
    * @param project Compose's project, or the task's stack; may be empty text
    * @param service Compose's service, or the task's without the stack's prefix; may be empty text
+   * @param directory that of Compose's project, on the machine where Compose was called
    */
   public record DataUser(
       String name,
@@ -109,7 +110,18 @@ public record DataReport(
       String task,
       String project,
       String service,
-      List<UsedMount> mounts) {
+      List<UsedMount> mounts,
+      Optional<String> directory) {
+    public DataUser(
+        String name,
+        boolean running,
+        String task,
+        String project,
+        String service,
+        List<UsedMount> mounts) {
+      this(name, running, task, project, service, mounts, Optional.empty());
+    }
+
     public boolean isOfCompose() {
       return task.isEmpty() && !project.isEmpty();
     }

@@ -200,6 +200,8 @@ final class EngineDisks implements VolumeEngine {
                 queries.allContainers(),
                 user ->
                     query.projects().contains(user.project())
+                        || (query.directory().isPresent()
+                            && query.directory().equals(user.directory()))
                         || user.mounts().stream()
                             .map(UsedMount::source)
                             .anyMatch(overlaps.or(volumeNames::contains)))
@@ -351,7 +353,8 @@ final class EngineDisks implements VolumeEngine {
         task
             ? StackName.shortName(project, labels.path(SERVICE).asText(""))
             : labels.path("com.docker.compose.service").asText(""),
-        mounts(summary));
+        mounts(summary),
+        Optional.ofNullable(labels.path("com.docker.compose.project.working_dir").textValue()));
   }
 
   /**

@@ -102,6 +102,23 @@ class EngineDisksTest {
   }
 
   @Test
+  void the_containers_of_a_directory_are_reported_whatever_their_project() {
+    engine.answers(
+        "GET /containers/json",
+        200,
+        """
+        [{"Id":"c1","State":"exited","Labels":{"com.docker.compose.project.working_dir":"/srv/shop"}},
+         {"Id":"c2","State":"exited","Labels":{"com.docker.compose.project.working_dir":"/srv/blog"}},
+         {"Id":"c3","State":"exited"}]
+        """);
+    Optional<String> directory = Optional.of("/srv/shop");
+    assertThat(disks.report(QUERY).containers()).isEmpty();
+    assertThat(disks.report(QUERY.withDirectory(directory)).containers())
+        .extracting(DataUser::directory)
+        .containsExactly(directory);
+  }
+
+  @Test
   void two_engines_with_one_id_have_different_storage() {
     String first = disks.report(QUERY).storage();
     assertThat(disks.report(QUERY).storage()).isEqualTo(first);

@@ -64,6 +64,7 @@ class VolumeKeepersTest {
             Map.of(),
             adopted,
             false,
+            Optional.empty(),
             Optional.empty()));
     return engine.asked.stream().filter(request -> !request.startsWith("GET")).toList();
   }

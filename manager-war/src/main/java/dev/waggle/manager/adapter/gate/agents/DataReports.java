@@ -115,7 +115,8 @@ final class DataReports {
         text(raw.task()),
         text(raw.project()),
         text(raw.service()),
-        mapAll(raw.mounts(), DataReports::sanitized));
+        mapAll(raw.mounts(), DataReports::sanitized),
+        raw.directory().map(DataReports::text));
   }
 
   private static UsedMount sanitized(UsedMount raw) {

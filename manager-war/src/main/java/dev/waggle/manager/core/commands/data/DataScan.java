@@ -82,10 +82,12 @@ public record DataScan(
     volumes.addAll(stack.memory().volumes().values());
     DataQuery query =
         new DataQuery(
-            volumes.stream().distinct().toList(),
-            Stream.concat(mounted.paths().stream(), extraPaths.stream()).distinct().toList(),
-            newServices.stream().map(DataScan::image).distinct().toList(),
-            List.of(stack.name()));
+                volumes.stream().distinct().toList(),
+                Stream.concat(mounted.paths().stream(), extraPaths.stream()).distinct().toList(),
+                newServices.stream().map(DataScan::image).distinct().toList(),
+                List.of(stack.name()))
+            .withDirectory(
+                stack.isNew() && !directory.isEmpty() ? Optional.of(directory) : Optional.empty());
     return new DataScan(
         query, disks.ask(stack.state().nodes().values(), query), project, Optional.empty());
   }

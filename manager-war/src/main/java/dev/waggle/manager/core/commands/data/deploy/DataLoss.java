@@ -52,6 +52,7 @@ record DataLoss(Stack before, Stack after, DesiredStack wanted, DataHistory hist
                 .map(this::loss),
             after.services().stream().flatMap(this::coveredVolumes),
             after.services().stream().flatMap(this::missingVolumes),
+            after.services().stream().flatMap(new OtherProject(before, wanted)::losses),
             after.services().stream().flatMap(service -> ownFiles(service).stream()))
         .flatMap(losses -> losses)
         .distinct()
