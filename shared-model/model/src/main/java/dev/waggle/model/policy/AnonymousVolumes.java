@@ -14,6 +14,12 @@ public final class AnonymousVolumes {
   private static final Pattern NAME = Pattern.compile("([\\w-]+)\\.\\d+\\.[\\w-]*-\\p{XDigit}{12}");
   private static final Pattern ENGINE_NAME = Pattern.compile("[0-9a-f]{64}");
 
+  private static final Pattern CACHE =
+      Pattern.compile(
+          "/([^/]*caches?|te?mp|node_modules|vendor|bundle|\\.?venv|site-packages)(/|$)"
+              + "|^/(run|var/run|var/log)(/|$)"
+              + "|/(dist|build|target|static|staticfiles|public|assets|\\.next|\\.nuxt)$");
+
   private AnonymousVolumes() {}
 
   public static String prefix(String service, long slot) {
@@ -45,6 +51,11 @@ public final class AnonymousVolumes {
    */
   public static boolean isScratch(String target) {
     return LocalData.normalized(target).equals("/tmp");
+  }
+
+  /** Whether a task can do without what is at this path, or must get it from its own image. */
+  public static boolean isCache(String target) {
+    return CACHE.matcher(LocalData.normalized(target)).find();
   }
 
   public static boolean isAnonymous(Mount mount) {

@@ -39,6 +39,23 @@ public record DataPolicy(ServiceSpec spec, Policies policies) {
     return !ignoresPins() && policies.volumeRules().keepsAnonymous().orElse(byDefault);
   }
 
+  /**
+   * Whether its tasks inherit their anonymous volumes, caches aside, without a label. A global
+   * service has one task on each node, and database servers never share data. Other replicas with
+   * start-first would have to overlap on a volume, and a job is meant to begin anew.
+   */
+  public boolean keepsDataByDefault() {
+    return !ignoresPins()
+        && policies.volumeRules().keepsAnonymous().isEmpty()
+        && (spec.isGlobal()
+            || (maxTasks() > 1 && DatabaseServer.hasImage(spec.taskTemplateOrEmpty())));
+  }
+
+  /** Whether a deployed service's next task inherits the anonymous volume at this path. */
+  public boolean keepsAnonymousAt(String target) {
+    return keepsAnonymous(false) || (keepsDataByDefault() && !AnonymousVolumes.isCache(target));
+  }
+
   /** The most tasks that may serve at once. A job is no server. */
   public long maxTasks() {
     if (!spec.isReplicated()) {

@@ -44,7 +44,9 @@ final class VolumeLabels {
   }
 
   private String parseAnonymous(String value) {
-    BadValue.unless(spec.isReplicated(), ServiceLabels.needsMode(spec, "replicated"));
+    BadValue.unless(
+        spec.isReplicated() || (spec.isGlobal() && value.equalsIgnoreCase(VolumeRules.RENEW)),
+        ServiceLabels.needsMode(spec, "replicated"));
     return LabelReader.oneOf(value, VolumeRules.KEEP, VolumeRules.SHARED, VolumeRules.RENEW);
   }
 

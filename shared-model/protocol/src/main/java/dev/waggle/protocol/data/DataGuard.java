@@ -1,6 +1,7 @@
 package dev.waggle.protocol.data;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How a node protects a task's local data.
@@ -11,12 +12,21 @@ import java.util.List;
  * @param keepsAnonymous whether anonymous volumes and the image's {@code VOLUME}s get the names of
  *     {@code AnonymousVolumes}
  * @param mayShare whether the task may start beside the same service of a former swarm or node
+ * @param renewsCaches present if volumes at the path of a cache stay anonymous all the same
  */
 public record DataGuard(
-    List<String> pinned, List<String> expected, boolean keepsAnonymous, boolean mayShare) {
-
+    List<String> pinned,
+    List<String> expected,
+    boolean keepsAnonymous,
+    boolean mayShare,
+    Optional<Boolean> renewsCaches) {
   public DataGuard {
     pinned = List.copyOf(pinned);
     expected = List.copyOf(expected);
+  }
+
+  public DataGuard(
+      List<String> pinned, List<String> expected, boolean keepsAnonymous, boolean mayShare) {
+    this(pinned, expected, keepsAnonymous, mayShare, Optional.empty());
   }
 }

@@ -543,7 +543,8 @@ public final class DockerEngine
   }
 
   private Optional<GuardedData> dataOf(AssignedTask task) {
-    return task.data().map(guard -> new GuardedData(task, guard, queries, disks));
+    boolean sharesEngine = networks.filter(own -> own.mode() == NetworkMode.LOCAL).isPresent();
+    return task.data().map(guard -> new GuardedData(task, guard, sharesEngine, queries, disks));
   }
 
   private Optional<TaskNetworks> networksOf(AssignedTask task) {

@@ -37,13 +37,20 @@ import java.util.stream.Stream;
 final class GuardedData {
   private final AssignedTask task;
   private final DataGuard guard;
+  private final boolean sharesEngine;
   private final TaskSpec spec;
   private final EngineQueries queries;
   private final EngineDisks disks;
 
-  GuardedData(AssignedTask task, DataGuard guard, EngineQueries queries, EngineDisks disks) {
+  GuardedData(
+      AssignedTask task,
+      DataGuard guard,
+      boolean sharesEngine,
+      EngineQueries queries,
+      EngineDisks disks) {
     this.task = task;
     this.guard = guard;
+    this.sharesEngine = sharesEngine;
     this.spec = task.spec();
     this.queries = queries;
     this.disks = disks;
@@ -158,7 +165,7 @@ final class GuardedData {
     mounts.forEach(mount -> covered.add(normalize(mount.target().orElse(""))));
     new ContainerSpecTranslator(task).fileTargets().forEach(place -> covered.add(normalize(place)));
     for (String target : imageVolumes) {
-      if (covered.add(normalize(target)) && holdsData(target)) {
+      if (covered.add(normalize(target)) && !isRenewed(target) && holdsData(target)) {
         mounts.add(
             MountBuilder.builder()
                 .type(Optional.of(MountType.VOLUME.apiName()))
@@ -167,13 +174,29 @@ final class GuardedData {
                 .build());
       }
     }
-    mounts.replaceAll(mount -> AnonymousVolumes.isAnonymous(mount) ? withVolumeName(mount) : mount);
+    mounts.replaceAll(mount ->
+        AnonymousVolumes.isAnonymous(mount) && !isRenewed(mount.target().orElse(""))
+            ? withVolumeName(mount)
+            : mount);
     return spec.withContainerSpec(container.withMounts(mounts));
+  }
+
+  private boolean isRenewed(String target) {
+    return guard.renewsCaches().orElse(false) && AnonymousVolumes.isCache(target);
+  }
+
+  /**
+   * A global service's tasks all have slot 0, so on one engine only their nodes tell them apart.
+   */
+  private String nameAt(String target) {
+    long slot = task.task().slot();
+    String node = sharesEngine && slot == 0 ? "/" + task.task().nodeId().orElseThrow().value() : "";
+    return AnonymousVolumes.name(task.serviceName(), slot, node + target);
   }
 
   /** A slot that has kept its image's {@code /tmp}, as under older versions, goes on with it. */
   private boolean holdsData(String target) {
-    String name = AnonymousVolumes.name(task.serviceName(), task.task().slot(), target);
+    String name = nameAt(target);
     return !AnonymousVolumes.isScratch(target)
         || guard.pinned().contains(name)
         || queries.volume(name).isPresent();
@@ -191,10 +214,7 @@ final class GuardedData {
       labels.put(Labels.STACK, stack());
     }
     return mount
-        .withSource(
-            Optional.of(
-                AnonymousVolumes.name(
-                    task.serviceName(), task.task().slot(), mount.target().orElse(""))))
+        .withSource(Optional.of(nameAt(mount.target().orElse(""))))
         .withVolumeOptions(
             Optional.of(
                 new VolumeOptions(

@@ -10,6 +10,7 @@ import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
 import dev.waggle.agent.adapter.engine.docker.move.OldCopies;
 import dev.waggle.agent.adapter.engine.docker.network.NetworkRequests;
 import dev.waggle.agent.core.TestTasks;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.LocalData;
@@ -51,10 +52,18 @@ class GuardedDataTest {
   }
 
   private Optional<AssignedTask> create(List<Mount> mounts, DataGuard guard) {
+    return create(
+        TestTasks.assigned(1, TaskState.RUNNING, ContainerSpec.of("db").withMounts(mounts)),
+        guard,
+        false);
+  }
+
+  private Optional<AssignedTask> create(AssignedTask task, DataGuard guard, boolean sharesEngine) {
     EngineQueries queries = new EngineQueries(engine);
     return new GuardedData(
-            TestTasks.assigned(1, TaskState.RUNNING, ContainerSpec.of("db").withMounts(mounts)),
+            task,
             guard,
+            sharesEngine,
             queries,
             new EngineDisks(
                 queries,
@@ -128,13 +137,47 @@ class GuardedDataTest {
         .containsExactly(name);
   }
 
+  @Test
+  void a_global_task_keeps_data_but_no_cache() {
+    assertThat(keptOn("n1", false)).containsExactly(AnonymousVolumes.name("web", 0, "/certs"));
+  }
+
+  @Test
+  void global_tasks_on_one_engine_share_no_volume() {
+    assertThat(keptOn("n1", true))
+        .isEqualTo(keptOn("n1", true))
+        .doesNotContainAnyElementsOf(keptOn("n2", true))
+        .singleElement()
+        .matches(name -> AnonymousVolumes.isOfSlot(name, "web", 0));
+  }
+
+  private List<String> keptOn(String node, boolean sharesEngine) {
+    engine.answers(
+        "GET /images/db:latest/json",
+        200,
+        "{\"Config\":{\"Volumes\":{\"/certs\":{},\"/var/cache/nginx\":{},\"/tmp\":{}}}}");
+    Mount modules =
+        MountBuilder.builder()
+            .type(Optional.of("volume"))
+            .target(Optional.of("/app/node_modules/"))
+            .extra(Extra.NONE)
+            .build();
+    AssignedTask task =
+        TestTasks.assigned(
+            0, TaskState.RUNNING, ContainerSpec.of("db").withMounts(List.of(modules)));
+    return sources(
+        create(
+            task.withTask(task.task().withNodeId(Optional.of(new NodeId(node + "0".repeat(23))))),
+            new DataGuard(List.of(), List.of(), true, false, Optional.of(true)),
+            sharesEngine));
+  }
+
   private List<String> kept(List<Mount> mounts, List<String> pinned) {
-    return create(mounts, new DataGuard(pinned, List.of(), true, false))
-        .orElseThrow()
-        .spec()
-        .containerOrEmpty()
-        .mountsOrEmpty()
-        .stream()
+    return sources(create(mounts, new DataGuard(pinned, List.of(), true, false)));
+  }
+
+  private static List<String> sources(Optional<AssignedTask> created) {
+    return created.orElseThrow().spec().containerOrEmpty().mountsOrEmpty().stream()
         .flatMap(mount -> mount.source().stream())
         .toList();
   }

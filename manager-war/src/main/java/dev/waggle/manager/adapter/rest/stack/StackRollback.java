@@ -14,6 +14,7 @@ import dev.waggle.manager.core.commands.stackvalues.ValueRollback;
 import dev.waggle.manager.core.commands.stackvalues.ValueUpdate;
 import dev.waggle.manager.core.commands.stackvalues.ValueUses;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.stack.Overlap;
 import dev.waggle.manager.core.deciders.stack.RevisionValues;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -48,14 +49,22 @@ public final class StackRollback {
   private final Optional<StackKey> key;
   private UnaryOperator<DesiredStack> withValues = UnaryOperator.identity();
   private DataScan dataScan = DataScan.NONE;
+  private Map<String, List<String>> builtVolumes = Map.of();
   private Guard guard;
 
   public StackRollback(
-      Stack stack, RollbackRequest request, Optional<StackKey> key, NodeDisks disks) {
+      Stack stack,
+      RollbackRequest request,
+      Optional<StackKey> key,
+      NodeDisks disks,
+      ImageFiles images) {
     this.stack = stack;
     this.request = request;
     this.key = key;
     guard = new Guard(key, Evidence.NONE, List.of());
+    if (request.unlessConverted().orElse(false)) {
+      builtVolumes = FailedRelease.builtVolumes(stack, images);
+    }
     try {
       prepare(
           RollbackTarget.choose(Stack.existing(stack.state(), stack.name()).orThrow(), request));
@@ -80,6 +89,12 @@ public final class StackRollback {
             throw RejectedException.conflict(
                 "stack %s has changed since the plan: nothing was done. Plan again"
                     .formatted(stack.name()));
+          }
+          if (request.unlessConverted().orElse(false)) {
+            request
+                .from()
+                .ifPresent(from ->
+                    FailedRelease.of(now, from).requireUnconvertedData(wanted, builtVolumes));
           }
           return withValues.apply(wanted).withDataScan(dataScan);
         },

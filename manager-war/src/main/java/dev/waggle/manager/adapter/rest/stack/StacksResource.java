@@ -74,6 +74,7 @@ public class StacksResource {
   private final Proposals proposals;
   private final StackWrites writes;
   private final NodeDisks disks;
+  private final ImageFiles images;
   private final HostEngine engine;
   private final SiteSource sites;
 
@@ -93,6 +94,7 @@ public class StacksResource {
       SiteSource sites) {
     this.proposals = proposals;
     this.disks = disks;
+    this.images = images;
     this.writes = new StackWrites(proposals, forecaster, engine, disks, images, sites);
     this.engine = engine;
     this.sites = sites;
@@ -145,7 +147,9 @@ public class StacksResource {
   /** An automatic rollback loads no files, and must not wait for those who do. */
   private StackRollback prepare(String name, RollbackRequest request) {
     Supplier<StackRollback> prepare =
-        () -> new StackRollback(new Stack(proposals.read(), name), request, proposals.key(), disks);
+        () ->
+            new StackRollback(
+                new Stack(proposals.read(), name), request, proposals.key(), disks, images);
     return request.from().isPresent() ? prepare.get() : loads.run(prepare, StacksResource::busy);
   }
 

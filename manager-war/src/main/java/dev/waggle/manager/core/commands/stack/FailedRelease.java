@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
+import dev.waggle.manager.core.deciders.image.ImageFiles;
 import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.Drift;
 import dev.waggle.manager.core.deciders.stack.Overlap;
@@ -10,8 +12,10 @@ import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredImage;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.DatabaseServer;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.FailureAction;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.DataHistory;
@@ -23,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +57,19 @@ public record FailedRelease(Stack stack) {
         .toList();
   }
 
+  /** Reads the {@code VOLUME}s of the stack's stored images, by image. Not for the control loop. */
+  public static Map<String, List<String>> builtVolumes(Stack stack, ImageFiles images) {
+    return stack.services().stream()
+        .map(service -> service.spec().imageOrEmpty())
+        .distinct()
+        .flatMap(image -> stack.state().images().get(image).stream())
+        .collect(Collectors.toMap(StoredImage::key, image -> images.volumes(image.content())));
+  }
+
   /** A new version may convert its data as it starts, and the old one then fails or damages it. */
-  void requireUnconvertedData(StackRevision target, List<ServiceSpec> restored) {
+  public void requireUnconvertedData(DesiredStack wanted, Map<String, List<String>> builtVolumes) {
+    StackRevision target = wanted.target().orElseThrow();
+    List<ServiceSpec> restored = wanted.services();
     Map<String, DataHistory.User> users =
         DataUse.users(stack.services().stream().map(Service::spec).toList(), List.of());
     List<String> risks = new ArrayList<>();
@@ -67,7 +83,7 @@ public record FailedRelease(Stack stack) {
       Set<String> data = new TreeSet<>();
       writes(users.get(name))
           .filter(own -> writes(earlier.get(name)).anyMatch(old -> old.data().equals(own.data())))
-          .filter(own -> !isShared(now, own, users))
+          .filter(own -> isImageData(now, own, builtVolumes) || !isShared(now, own, users))
           .forEach(own -> data.add(own.data()));
       imageVolumes(now).forEach(data::add);
       if (!data.isEmpty() && hasTriedNewImage(now, target)) {
@@ -83,6 +99,18 @@ public record FailedRelease(Stack stack) {
 
   private static Stream<DataHistory.Write> writes(DataHistory.@Nullable User user) {
     return user == null ? Stream.empty() : user.writes().stream();
+  }
+
+  /**
+   * Whether a built image declares the place as a {@code VOLUME}. That comes with a base such as
+   * Nextcloud, which owns the data whoever else mounts it.
+   */
+  private static boolean isImageData(
+      Service service, DataHistory.Write own, Map<String, List<String>> builtVolumes) {
+    String target = LocalData.normalized(own.target());
+    return !UPLOADS.matcher(target).find()
+        && builtVolumes.getOrDefault(service.spec().imageOrEmpty(), List.of()).stream()
+            .anyMatch(volume -> LocalData.isWithin(target, LocalData.normalized(volume)));
   }
 
   /**

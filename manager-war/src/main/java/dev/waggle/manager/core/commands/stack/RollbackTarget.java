@@ -77,9 +77,7 @@ public final class RollbackTarget {
     }
     List<ServiceSpec> services =
         content.services().stream().filter(spec -> !spared.contains(spec.nameOrEmpty())).toList();
-    if (request.unlessConverted().orElse(false)) {
-      failed.ifPresent(one -> one.requireUnconvertedData(target, services));
-    }
+
     Set<String> foreignPayloads =
         payloadNames(
             ofOthers.stream().flatMap(name -> stack.service(name).stream()).map(Service::spec));

@@ -47,6 +47,7 @@ public final class DataHints implements Decider {
     return !TaskSlot.isGlobal(service)
         && !service.dataPolicy().ignoresPins()
         && (service.policies().volumes().isPresent()
+            || service.dataPolicy().keepsDataByDefault()
             || !DataClaims.mounted(service.spec(), 1).isEmpty());
   }
 

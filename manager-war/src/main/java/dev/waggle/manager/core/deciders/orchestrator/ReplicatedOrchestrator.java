@@ -117,7 +117,8 @@ public final class ReplicatedOrchestrator implements Decider {
     // Scaling up fills the lowest slots. So if slots have their own data, remove the highest.
     boolean ownData =
         service.policies().pinned()
-            || (service.policies().volumes().isPresent()
+            || ((service.policies().volumes().isPresent()
+                    || service.dataPolicy().keepsDataByDefault())
                 && state.tasksOf(service.id()).stream()
                     .anyMatch(task -> !new TaskData(state, task).keptVolumes().isEmpty()));
     List<Long> order =

@@ -39,8 +39,11 @@ public final class DataWriters {
 
   /** Whether Waggle has deployed it, or it has Waggle's labels. Others behave as under Docker. */
   public static boolean isGuarded(ClusterState state, Service service) {
-    return !service.policies().isEmpty()
-        || service.stack().filter(stack -> !state.revisionsOf(stack).isEmpty()).isPresent();
+    return !service.policies().isEmpty() || isDeployed(state, service);
+  }
+
+  static boolean isDeployed(ClusterState state, Service service) {
+    return service.stack().filter(stack -> !state.revisionsOf(stack).isEmpty()).isPresent();
   }
 
   /** Whether a task of this template is a database server, which start-first must not overlap. */

@@ -102,12 +102,22 @@ public record TaskData(ClusterState state, Task task) {
       return false;
     }
     // Until the task runs, its node may not have reported the image's volumes.
-    return (policy.keepsAnonymous(false) && task.state().isBefore(TaskState.RUNNING))
+    return ((policy.keepsAnonymous(false) || keepsDataByDefault())
+            && task.state().isBefore(TaskState.RUNNING))
         || (policy.keepsAnonymous(true) && !keptVolumes().isEmpty())
         || pinnedHere()
             .filter(LocalData::writable)
             .anyMatch(data ->
                 service.stream().noneMatch(own -> DataWriters.mayOverlap(state, own, data)));
+  }
+
+  /**
+   * No label stores this, so an older stack gains it with an empty plan. Docker's stacks do not.
+   */
+  private boolean keepsDataByDefault() {
+    return service()
+        .filter(own -> own.dataPolicy().keepsDataByDefault() && DataWriters.isDeployed(state, own))
+        .isPresent();
   }
 
   private Stream<LocalData> pinnedHere() {
@@ -137,6 +147,9 @@ public record TaskData(ClusterState state, Task task) {
             .distinct()
             .toList();
     List<String> expected = pinned.stream().filter(key -> NodePins.isWritten(node, key)).toList();
+    if (!keeps && keepsDataByDefault()) {
+      return Optional.of(new DataGuard(pinned, expected, true, mayShare(), Optional.of(true)));
+    }
     return keeps || !pinned.isEmpty()
         ? Optional.of(new DataGuard(pinned, expected, keeps, mayShare()))
         : Optional.empty();

@@ -279,7 +279,8 @@ public final class Shop {
                         .fromJson(json, RollbackRequest.class)
                         .withStartStopped(Optional.of(attended)),
                     Optional.empty(),
-                    disks)
+                    disks,
+                    layers)
                 .command())
         .plan()
         .orElseThrow();

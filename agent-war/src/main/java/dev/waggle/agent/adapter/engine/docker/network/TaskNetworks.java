@@ -82,7 +82,7 @@ public final class TaskNetworks {
         .orElse(OverlayLabels.DRIVER);
   }
 
-  NetworkMode mode() {
+  public NetworkMode mode() {
     return mode;
   }
 

@@ -107,12 +107,13 @@ public record HidingVolumes(Stack stack, ImageFiles images, NodeDisks disks) {
         volumes.put(target, LocalData.volume(LocalData.sourceOf(service, mount, 1)));
       }
     }
-    if (DataPolicy.of(spec).keepsAnonymous(false)) {
-      anonymous.forEach(target ->
-          volumes.put(
-              ProjectPaths.resolve("/", target),
-              LocalData.volume(AnonymousVolumes.name(service, 1, target))));
-    }
+    long slot = spec.isGlobal() ? 0 : 1;
+    anonymous.stream()
+        .filter(DataPolicy.of(spec)::keepsAnonymousAt)
+        .forEach(target ->
+            volumes.put(
+                ProjectPaths.resolve("/", target),
+                LocalData.volume(AnonymousVolumes.name(service, slot, target))));
     return volumes;
   }
 

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.DataWriters;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.id.NodeId;
@@ -212,7 +213,7 @@ public final class PlanDataSection {
         || advice.pinningData().stream().anyMatch(data -> data.target().isEmpty())) {
       return;
     }
-    boolean keeps = service.dataPolicy().keepsAnonymous(false);
+
     boolean pinned = service.dataPolicy().pinsAnonymous();
     Optional<List<String>> imageTargets = wanted.dataScan().imageVolumes(spec);
     List<String> targets =
@@ -227,14 +228,18 @@ public final class PlanDataSection {
             .toList();
     String renewed = "anonymous; each task gets an empty one";
     List<String> withData =
-        targets.stream().filter(target -> !Specs.isScratch(spec, target)).toList();
+        targets.stream()
+            .filter(target -> !Specs.isScratch(spec, target))
+            .filter(service.dataPolicy()::keepsAnonymousAt)
+            .toList();
     String text =
         pinned
             ? "anonymous, new and empty; %s keeps it, and stays where it first starts"
                 .formatted(after.shortName(service.name()))
-            : keeps
-                ? "anonymous; each replica keeps its own while it stays on its engine"
-                : renewed;
+            : spec.isGlobal()
+                ? "anonymous; each node keeps its own"
+                    + (DataWriters.startsFirst(spec) ? ", so it updates stop-first" : "")
+                : "anonymous; each replica keeps its own while it stays on its engine";
     targets.forEach(target ->
         lines.add(
             new DataLine(
@@ -247,7 +252,7 @@ public final class PlanDataSection {
             && !DataClaims.replicatesItself(service.spec())
             && before.service(service.name()).isEmpty()
             && (imageTargets.isEmpty() || !withData.isEmpty());
-    if (keeps && !withData.isEmpty() && advice.pinningData().isEmpty()) {
+    if (!withData.isEmpty() && advice.pinningData().isEmpty()) {
       advice
           .orderWarning(Printable.line(withData.getFirst()))
           .ifPresent(order -> notes.note(service, order));

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HidingVolumesTest extends MovedProject {
@@ -42,6 +43,16 @@ class HidingVolumesTest extends MovedProject {
         .asString()
         .contains("hides what the new image has in /app/lib: left-pad");
     assertThat(release(keys, "/app/main.js", "three")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/app/lib, 1", "/app/node_modules, 0"})
+  void a_global_service_hides_only_what_it_keeps(String target, int warnings) {
+    String keys = "volumes: [" + target + "], deploy: {mode: global}";
+    release(keys, target + "/left-pad", "one");
+    disks.fill(AnonymousVolumes.name("shop_web", 0, target), "n1");
+
+    assertThat(release(keys, target + "/left-pad", "two")).hasSize(warnings);
   }
 
   @Test
