@@ -268,6 +268,7 @@ public final class SimLocalVolumes {
         Optional.of(oldCopies.stream().map(old -> LocalData.named(old).key()).sorted().toList()),
         Map.of(),
         Map.copyOf(created),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -5,11 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.cli.command.Caller;
 import dev.waggle.model.stack.ProjectPaths;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,11 +51,37 @@ public record Git(Caller caller, Path directory, Duration limit) {
     return committed;
   }
 
-  /** Whether the file is untracked in a repository, and not ignored. */
-  public boolean wouldAdd(String path) {
-    return listed(List.of("ls-files", "-z", "--others", "--exclude-standard"), List.of(path))
-        .filter(found -> !found.isEmpty())
-        .isPresent();
+  /**
+   * Makes git ignore an untracked file of the directory, and changes no tracked one for that.
+   *
+   * @return the file that has got a rule, unless none was needed
+   * @throws IOException if git could still commit the file
+   */
+  public Optional<Path> ignore(String name) throws IOException {
+    Optional<String> prefix = run(List.of("rev-parse", "--show-prefix"));
+    Optional<String> rules = run(List.of("rev-parse", "--git-path", "info/exclude"));
+    if (prefix.isEmpty() || rules.isEmpty()) {
+      if (Stream.iterate(directory, Objects::nonNull, Path::getParent)
+          .anyMatch(one -> Files.exists(one.resolve(".git")))) {
+        throw new IOException("git cannot tell if it tracks that file. Make \"git status\" work");
+      }
+      return Optional.empty();
+    }
+    if (run(List.of("check-ignore", "-q", "./" + name)).isPresent()) {
+      return Optional.empty();
+    }
+    // With -v git also prints a rule that takes the file back in. It would win over ours.
+    Optional<String> exception = run(List.of("check-ignore", "-v", "./" + name));
+    if (exception.isPresent()) {
+      throw new IOException("git would commit it. Remove " + exception.get().split("\t", 2)[0]);
+    }
+    String path = prefix.get().replaceFirst("\n\\z", "") + name;
+    String rule = path.replaceAll("[\\\\*?\\[ ]", "\\\\$0").replaceAll("[\r\n]", "?");
+    Path file = directory.toRealPath().resolve(rules.get().strip()).normalize();
+    Files.createDirectories(Objects.requireNonNull(file.getParent()));
+    Files.writeString(
+        file, "\n/" + rule + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    return Optional.of(file);
   }
 
   private Optional<Set<String>> listed(List<String> words, Collection<String> paths) {

@@ -14,6 +14,7 @@ import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.values.Environments;
 import dev.waggle.protocol.Paths;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,9 @@ public final class DownCommand extends StackCommand.WithTimeout {
   @Option(names = "--remove-orphans")
   boolean orphans;
 
+  @Option(names = "--use-data", paramLabel = "NAMES", descriptionKey = "lose-files")
+  List<String> useData = new ArrayList<>();
+
   @Override
   protected int run(Invocation call, StackApi api) {
     Terminal terminal = call.terminal();
@@ -63,7 +67,7 @@ public final class DownCommand extends StackCommand.WithTimeout {
             values,
             Environments.option(name, values == 0 ? "" : kept.orElseThrow().environment()),
             yes));
-    int exit = new Switches(name, api, terminal).stop(services);
+    int exit = new Switches(name, api, terminal, useData).stop(services);
     boolean found = false;
     for (String kind : KINDS) {
       for (Listed one :

@@ -27,9 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Has the leader stop or start services, and follows that to its end. */
-record Switches(String stack, StackApi api, Terminal terminal) {
+record Switches(String stack, StackApi api, Terminal terminal, List<String> useData) {
   /** About three seconds, so that a task that ends at once is not taken for started. */
   private static final int STEADY_POLLS = 6;
 
@@ -38,13 +39,19 @@ record Switches(String stack, StackApi api, Terminal terminal) {
     List<Service> left = new ArrayList<>(services.stream().filter(one -> !one.isOneOff()).toList());
     List<String> jobs = left.stream().filter(one -> one.spec().isJob()).map(Service::name).toList();
     List<Part> stopped = new ArrayList<>();
+    // A refusal must come before the first wave. A leader of 0.6 lacks the field.
+    Optional<List<String>> unchecked =
+        left.size() > 1 && api.storesValues(stack)
+            ? Optional.of(left.stream().map(Service::name).toList())
+            : Optional.empty();
     while (!left.isEmpty()) {
       Set<String> needed = new HashSet<>();
       left.forEach(one -> needed.addAll(Labels.policies(one.spec()).dependsOn()));
       List<String> all = left.stream().map(Service::name).toList();
       List<String> free = all.stream().filter(name -> !needed.contains(name)).toList();
       List<String> wave = free.isEmpty() ? all : free;
-      List<Part> parts = follow(send("stop", wave), true);
+      List<Part> parts = follow(send("stop", wave, unchecked), true);
+      unchecked = unchecked.map(_ -> List.of());
       if (!parts.stream()
           .allMatch(part ->
               part.has(Reason.STOPPED) || part.wanted() == 0 || jobs.contains(part.name()))) {
@@ -71,7 +78,7 @@ record Switches(String stack, StackApi api, Terminal terminal) {
     // After a paused update all replicas start with a spec that has never worked.
     boolean isUnproved =
         api.newestRevision(stack).filter(newest -> newest.state() != Rollout.CONVERGED).isPresent();
-    List<String> chosen = send(verb, names);
+    List<String> chosen = send(verb, names, Optional.empty());
     List<Part> parts = follow(chosen, false);
     warnOfTheRest(chosen);
     if (parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
@@ -165,8 +172,11 @@ record Switches(String stack, StackApi api, Terminal terminal) {
     return api.servicesOf(stack);
   }
 
-  private List<String> send(String verb, List<String> names) {
-    return api.write(stack, verb, new ServiceNames(names), ServiceNames.class).services();
+  private List<String> send(String verb, List<String> names, Optional<List<String>> checkFilesOf) {
+    List<String> consents = useData.stream().flatMap(list -> Stream.of(list.split(","))).toList();
+    ServiceNames request =
+        new ServiceNames(names, Optional.of(consents).filter(all -> !all.isEmpty()), checkFilesOf);
+    return api.write(stack, verb, request, ServiceNames.class).services();
   }
 
   /** Returns the services' states once the wait is over. A failure ends a start, but no stop. */

@@ -5,15 +5,20 @@ import static dev.waggle.cli.stack.Session.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.cli.stack.api.Exit;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code stop}, {@code start}, {@code restart} and {@code down}, at a scripted manager. */
 class SwitchesTest {
@@ -125,6 +130,21 @@ class SwitchesTest {
         .containsExactly("{\"Services\":[\"shop_web\"]}", "{\"Services\":[\"shop_db\"]}");
     assertThat(user.requests)
         .endsWith("POST stop", "GET progress", "GET progress", "POST stop", "GET progress");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stop", "down"})
+  void the_first_wave_has_the_files_of_all_services_checked(String verb) {
+    user.answer("defaults", json(200, "{'Dialect':'compose','Kept':{}}"));
+
+    assertThat(user.type(verb + " --use-data a:files,b:files")).as(user.err).isZero();
+    assertThat(user.sent("stop"))
+        .map(json -> EngineJson.api().fromJson(json, ServiceNames.class))
+        .allMatch(sent -> sent.useData().equals(Optional.of(List.of("a:files", "b:files"))))
+        .map(sent -> sent.checkFilesOf().orElseThrow())
+        .containsExactly(List.of("shop_db", "shop_web"), List.of());
+    user.type("restart --use-data a:files");
+    assertThat(user.sent("restart").getFirst()).contains("a:files");
   }
 
   @Test

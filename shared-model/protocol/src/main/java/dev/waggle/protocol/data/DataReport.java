@@ -1,11 +1,14 @@
 package dev.waggle.protocol.data;
 
 import dev.waggle.model.api.DataSize;
+import dev.waggle.model.meta.Sha256;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A node's complete answer to a {@link DataQuery}.
@@ -25,6 +28,8 @@ import java.util.Optional;
  * @param sizes by volume name or path; none from a node that cannot read all files
  * @param created when each volume or path was created, if the node can tell
  * @param written by service, some of the files that its tasks have written outside their mounts
+ * @param settings for each volume that a stack has created, and that was queried by full name, the
+ *     {@linkplain #settingsOf digest} of its driver and options
  */
 @RecordBuilder
 public record DataReport(
@@ -40,7 +45,8 @@ public record DataReport(
     Optional<List<String>> oldCopies,
     Map<String, DataSize> sizes,
     Map<String, Instant> created,
-    Optional<Map<String, List<String>>> written)
+    Optional<Map<String, List<String>>> written,
+    Optional<Map<String, String>> settings)
     implements DataReportBuilder.With {
   public DataReport(
       String storage,
@@ -61,7 +67,16 @@ public record DataReport(
         Optional.of(List.of()),
         Map.of(),
         Map.of(),
+        Optional.empty(),
         Optional.empty());
+  }
+
+  /** A digest, because a volume's options may have a password. */
+  public static String settingsOf(String driver, Map<String, String> options) {
+    StringBuilder text =
+        new StringBuilder(driver.isEmpty() ? "local" : driver.replaceFirst(":latest$", ""));
+    new TreeMap<>(options).forEach((key, value) -> text.append("\0" + key + "=" + value));
+    return Sha256.hex(text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   /**

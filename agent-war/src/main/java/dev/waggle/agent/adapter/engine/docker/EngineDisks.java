@@ -178,7 +178,8 @@ final class EngineDisks implements VolumeEngine {
         source ->
             source.startsWith("/")
                 && query.paths().stream().anyMatch(path -> LocalData.overlap(path, source));
-    for (JsonNode volume : queries.localVolumes()) {
+    List<JsonNode> local = queries.localVolumes();
+    for (JsonNode volume : local) {
       String name = volume.path("Name").asText("");
       Optional<String> directory = directoryOf(volume);
       boolean isQueried = query.volumes().stream().anyMatch(name::startsWith);
@@ -223,6 +224,7 @@ final class EngineDisks implements VolumeEngine {
           .flatMap(inspection -> isFromRegistry(image, inspection))
           .ifPresent(is -> fromRegistry.put(image, is));
     }
+    List<JsonNode> remote = remoteVolumes(query, volumes);
     DataReport report =
         new DataReport(
             paths.storage(),
@@ -230,14 +232,15 @@ final class EngineDisks implements VolumeEngine {
             query.paths().stream().map(paths::inspect).toList(),
             users,
             images,
-            remoteVolumes(query, volumes),
+            remote.stream().map(volume -> volume.path("Name").asText("")).sorted().toList(),
             fromRegistry,
             List.of(),
             paths.digests(query.files()),
             Optional.of(oldCopies().map(OldCopies::keys).orElse(List.of())),
             measures ? usage.of(directories) : Map.of(),
             Map.of(),
-            Optional.empty());
+            Optional.empty(),
+            Optional.of(settings(query, Stream.concat(local.stream(), remote.stream()))));
     Optional<Path> root =
         paths.areOfThisProcess()
             ? cachedInfo.get().flatMap(EngineAnswers::dataRoot)
@@ -272,7 +275,7 @@ final class EngineDisks implements VolumeEngine {
   }
 
   /** Lists all volumes only if a name was not found locally: the engine must ask its plugins. */
-  private List<String> remoteVolumes(DataQuery query, List<VolumeCopy> local) {
+  private List<JsonNode> remoteVolumes(DataQuery query, List<VolumeCopy> local) {
     Set<String> notFound = new HashSet<>(query.volumes());
     notFound.removeIf(name -> name.isEmpty() || name.endsWith("."));
     local.forEach(copy -> notFound.remove(copy.name()));
@@ -281,10 +284,22 @@ final class EngineDisks implements VolumeEngine {
         : queries.volumes().stream()
             .filter(
                 volume -> !volume.path("Driver").asText("").equals("local") || !isOnOwnDisk(volume))
-            .map(volume -> volume.path("Name").asText(""))
-            .filter(notFound::contains)
-            .sorted()
+            .filter(volume -> notFound.contains(volume.path("Name").asText("")))
             .toList();
+  }
+
+  /** A volume that a person has created is meant as it is. */
+  private static Map<String, String> settings(DataQuery query, Stream<JsonNode> volumes) {
+    Map<String, String> settings = new TreeMap<>();
+    volumes.forEach(volume -> {
+      String name = volume.path("Name").asText("");
+      if (query.volumes().contains(name) && volume.path("Labels").has(Labels.STACK)) {
+        Map<String, String> options = new TreeMap<>();
+        volume.path("Options").forEachEntry((key, value) -> options.put(key, value.asText("")));
+        settings.put(name, DataReport.settingsOf(volume.path("Driver").asText(""), options));
+      }
+    });
+    return settings;
   }
 
   private static boolean isOnOwnDisk(JsonNode volume) {

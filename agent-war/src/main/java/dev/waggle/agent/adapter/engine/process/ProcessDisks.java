@@ -36,6 +36,7 @@ public final class ProcessDisks {
                     .collect(Collectors.toMap(path -> path, path -> path, (one, _) -> one)))
             : Map.of(),
         Map.of(),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -9,6 +9,7 @@ import dev.waggle.agent.adapter.engine.docker.api.EngineQueries;
 import dev.waggle.agent.adapter.engine.docker.keep.VolumeKeepers;
 import dev.waggle.agent.adapter.engine.docker.network.NetworkRequests;
 import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
 import dev.waggle.protocol.data.DataReport.Content;
 import dev.waggle.protocol.data.DataReport.DataUser;
 import java.util.List;
@@ -116,6 +117,28 @@ class EngineDisksTest {
     assertThat(disks.report(QUERY.withDirectory(directory)).containers())
         .extracting(DataUser::directory)
         .containsExactly(directory);
+  }
+
+  @Test
+  void the_settings_of_a_stacks_volumes_are_reported() {
+    engine.answers(
+        "GET /volumes",
+        200,
+        """
+        {"Volumes":[
+          {"Name":"nfs","Driver":"local","Options":{"type":"nfs","device":":/a"},"Labels":%1$s},
+          {"Name":"nfs2","Driver":"local","Labels":%1$s},
+          {"Name":"plugin","Driver":"ebs:latest","Options":null,"Labels":%1$s},
+          {"Name":"own","Driver":"local"}]}
+        """
+            .formatted("{\"com.docker.stack.namespace\":\"shop\"}"));
+    var query = new DataQuery(List.of("nfs", "plugin", "own"), List.of(), List.of(), List.of());
+
+    assertThat(disks.report(query).settings())
+        .contains(
+            Map.of(
+                "nfs", DataReport.settingsOf("", Map.of("device", ":/a", "type", "nfs")),
+                "plugin", DataReport.settingsOf("ebs", Map.of())));
   }
 
   @Test

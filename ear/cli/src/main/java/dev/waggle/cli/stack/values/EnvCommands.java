@@ -14,7 +14,9 @@ import dev.waggle.cli.stack.checkout.Project;
 import dev.waggle.compose.StoredVariables;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.StackDefaults;
+import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.StackValue;
 import dev.waggle.model.values.ValueKey;
 import dev.waggle.model.values.ValueRow;
@@ -54,17 +56,20 @@ public final class EnvCommands {
       if (rows.isEmpty()) {
         call.terminal().printErr("stack " + stack + " has no values");
       }
-      Columns.of("NAME FILE CHANGED BY NOTE", 5, rows.stream().map(Ls::cells))
+      String environment = api.defaults(stack).kept().map(KeptNames::environment).orElse("");
+      Columns.of("NAME FILE CHANGED BY NOTE", 5, rows.stream().map(row -> cells(row, environment)))
           .forEach(call.terminal()::print);
       return Exit.DONE;
     }
 
-    private static List<String> cells(ValueRow row) {
+    private static List<String> cells(ValueRow row, String environment) {
       ValueKey key = row.key();
       String pending = row.at().isPresent() ? "pending" : "removal pending";
       return List.of(
           key.shortName(),
-          key.isShell() ? "(shell)" : key.isWholeFile() ? "(secret)" : key.file(),
+          key.isShell()
+              ? "(shell)"
+              : key.isWholeFile() ? "(secret)" : Environments.file(key.file(), environment),
           row.at().map(at -> at.truncatedTo(ChronoUnit.SECONDS).toString()).orElse("-"),
           row.by().isEmpty() ? "-" : row.by(),
           Stream.of(

@@ -79,6 +79,7 @@ final class ValuePull {
         current = file.getKey();
         Path target = view.target(current);
         stage(target, file.getValue(), parts);
+        hideFromGit(target, project.environment.file(current));
         Optional<Payload> old = view.old.getOrDefault(current, Optional.empty());
         if (old.isPresent()) {
           stage(target, old.get(), originals);
@@ -105,6 +106,13 @@ final class ValuePull {
     project.records.write(
         new ValueRecord(sheet.base().id(), sheet.base().serial(), digests), call.terminal());
     report(saved);
+  }
+
+  private void hideFromGit(Path target, String shown) throws IOException {
+    new Git(call.caller(), Objects.requireNonNull(target.getParent()))
+        .ignore(target.getFileName().toString())
+        .ifPresent(
+            rules -> call.terminal().print("Git now ignores " + shown + ", by " + rules + "."));
   }
 
   /** Writes the content beside the target, with the target's mode if it exists. */
@@ -147,16 +155,11 @@ final class ValuePull {
   private void report(Map<String, Path> saved) {
     Terminal terminal = call.terminal();
     for (String path : changed.keySet()) {
-      Path file = view.target(path);
       String shown = project.environment.file(path);
       terminal.print(
           "Wrote %s.%s"
               .formatted(
                   shown, saved.containsKey(path) ? " Yours is saved as " + saved.get(path) : ""));
-      if (new Git(call.caller(), Objects.requireNonNull(file.getParent()))
-          .wouldAdd(file.getFileName().toString())) {
-        terminal.printWarning("git does not ignore %s: add it to .gitignore".formatted(shown));
-      }
     }
     if (changed.isEmpty()) {
       terminal.print("No file has changed.");

@@ -268,14 +268,62 @@ class EnvCommandsTest {
   }
 
   @Test
-  void a_tracked_file_stays_and_one_that_git_would_add_is_named() throws IOException {
+  void a_tracked_file_stays_and_git_ignores_the_others() throws IOException {
     user.file(".env", "TAG=0\n");
-    Git git = new Git(Typed.caller(user.project, user.project, user.environment), user.project);
-    assertThat(git.run(List.of("init")).flatMap(_ -> git.run(List.of("add", ".env")))).isPresent();
+    git(user.project, "init");
+    git(user.project, "add", ".env", "compose.yaml");
+
     assertThat(type("pull")).as(user.err).isZero();
     assertThat(file(".env")).hasContent("TAG=0\n");
-    assertThat(user.err)
-        .contains("skipped .env: git tracks it", "git does not ignore secrets/key.txt");
+    assertThat(user.err).contains("skipped .env: git tracks it");
+    assertThat(user.out).contains("Git now ignores secrets/key.txt", "Wrote secrets/key.txt.");
+    assertThat(git(user.project, "ls-files", "--others", "--exclude-standard")).isEmpty();
+  }
+
+  @Test
+  void only_the_pulled_file_is_ignored_whatever_its_name() throws IOException {
+    Path top = user.project.getParent();
+    user.file("compose.yaml", "services: {web: {image: web, env_file: ['#[a]* .env']}}");
+    user.file("#aa .env", "");
+    user.file(".gitignore", ".env");
+    store("#[a]* .env", FileRole.LINES, "A=b\n", false);
+    git(top, "init");
+    Files.writeString(top.resolve(".git/info/exclude"), "/shop/compose.yaml");
+
+    assertThat(type("pull")).as(user.err).isZero();
+    assertThat(user.out).containsOnlyOnce("Git now ignores");
+    assertThat(git(user.project, "ls-files", "--others", "--exclude-standard").lines())
+        .containsExactly("#aa .env", ".gitignore");
+  }
+
+  @Test
+  void nothing_is_pulled_where_git_may_commit_it() throws IOException {
+    git(user.project, "init");
+    user.file(".gitignore", ".env\n!key.txt\n");
+    assertThat(type("pull")).isOne();
+    assertThat(user.err).contains(".gitignore:2:!key.txt");
+
+    user.file(".gitignore", "");
+    user.file(".git/config", "damaged [");
+    assertThat(type("pull")).isOne();
+    assertThat(user.err).contains("git status");
+    assertThat(file(".env")).doesNotExist();
+    assertThat(file("secrets/key.txt")).doesNotExist();
+  }
+
+  private String git(Path directory, String... words) {
+    return new Git(Typed.caller(directory, directory, user.environment), directory)
+        .run(List.of(words))
+        .orElseThrow();
+  }
+
+  @Test
+  void ls_names_the_files_of_the_environment() {
+    user.stack = "shop-staging";
+    user.answer("defaults", json(200, "{'Dialect':'compose','Kept':{'Environment':'staging'}}"));
+
+    assertThat(type("ls --env staging")).as(user.err).isZero();
+    assertThat(user.out).contains("PAY      .env.staging  ");
   }
 
   @Test

@@ -81,7 +81,8 @@ final class DataReports {
         raw.oldCopies().map(List::copyOf),
         Map.copyOf(raw.sizes()),
         Map.copyOf(raw.created()),
-        raw.written().map(TreeMap::new).map(DataReports::sanitized));
+        raw.written().map(TreeMap::new).map(DataReports::sanitized),
+        raw.settings().map(Map::copyOf));
   }
 
   private static Map<String, List<String>> sanitized(TreeMap<String, List<String>> files) {

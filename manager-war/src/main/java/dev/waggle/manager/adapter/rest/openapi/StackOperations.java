@@ -79,7 +79,10 @@ final class StackOperations {
         .takes(RollbackRequest.class)
         .mayAnswer(409, CHANGED)
         .answers(StackDeployed.class);
-    api.post(STACK + "stop", "stopStack", "Stops these services, or all. It does not wait.")
+    api.post(
+            STACK + "stop",
+            "stopStack",
+            "Stops these services, or all. It does not wait. Files that tasks have written beside their code need UseData, also for a restart.")
         .takes(ServiceNames.class)
         .answers(ServiceNames.class);
     api.post(

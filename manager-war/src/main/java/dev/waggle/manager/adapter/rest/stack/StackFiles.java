@@ -228,16 +228,16 @@ public record StackFiles(
     new UnappliedSettings(
             stack,
             () ->
-                deployedFiles().stream()
+                deployedFiles(stack).stream()
                     .flatMap(files -> files.specs().networks().stream())
                     .map(NetworkTranslator::spec)
                     .toList())
-        .check(wanted);
+        .check(wanted, disks);
     return new HidingVolumes(stack, images, disks).applyTo(wanted);
   }
 
   /** The files of a deploy with {@code --only} may be ahead of what runs. */
-  private Optional<LoadedStack> deployedFiles() {
+  static Optional<LoadedStack> deployedFiles(Stack stack) {
     List<StackRevision> withFiles =
         stack.revisions().stream().filter(one -> one.source().isPresent()).toList();
     return withFiles.stream()

@@ -1,8 +1,10 @@
 package dev.waggle.manager.adapter.rest.stack;
 
+import dev.waggle.compose.LoadedStack;
 import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
+import dev.waggle.manager.core.commands.data.deploy.OwnFiles;
 import dev.waggle.manager.core.commands.stack.LogDeletion;
 import dev.waggle.manager.core.commands.stack.RestoredImages;
 import dev.waggle.manager.core.commands.stack.StackSwitch;
@@ -207,6 +209,19 @@ public class StacksResource {
 
   private ServiceNames submit(StackSwitch verb, String name, byte[] body) {
     ServiceNames names = Fields.strict(body, ServiceNames.class);
+    if (verb != StackSwitch.START) {
+      Stack stack = existing(name);
+      OwnFiles.requireConsent(
+          stack,
+          names,
+          () ->
+              loads
+                  .run(() -> StackFiles.deployedFiles(stack), StacksResource::busy)
+                  .map(LoadedStack::binds)
+                  .orElse(List.of()),
+          disks);
+    }
+
     sites.askBefore(name, true);
     String chosen = proposals.submit(verb.command(name, names));
     return new ServiceNames(chosen.isEmpty() ? List.of() : List.of(chosen.split(" ", -1)));

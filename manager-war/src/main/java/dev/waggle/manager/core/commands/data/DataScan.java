@@ -13,6 +13,7 @@ import dev.waggle.manager.core.state.data.TaskData;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.manager.core.state.slot.NodeConditions;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.image.StoredImageName;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -27,6 +28,7 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataQuery;
 import dev.waggle.protocol.data.DataReport;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -100,15 +102,27 @@ public record DataScan(
    */
   public DataScan withDataAtStake(
       Stack stack, Map<String, List<String>> unmounted, NodeDisks disks) {
+    List<LocalData> unasked =
+        stack.services().stream()
+            .flatMap(service -> DataClaims.mounted(service.spec()).stream())
+            .filter(data -> data.writable() && !covers(data))
+            .toList();
+    return withAnswers(stack, unasked, codeDirectories(stack, stack.services(), unmounted), disks);
+  }
+
+  /** Asks only what the tasks of these services have written. */
+  public static DataScan ofWritten(
+      Stack stack, List<Service> services, Map<String, List<String>> unmounted, NodeDisks disks) {
+    return NONE.withAnswers(stack, List.of(), codeDirectories(stack, services, unmounted), disks);
+  }
+
+  private static Map<String, List<String>> codeDirectories(
+      Stack stack, List<Service> services, Map<String, List<String>> unmounted) {
     Map<String, List<String>> written = new TreeMap<>();
-    List<LocalData> unasked = new ArrayList<>();
     // The files are still there when the bind has left the Compose file.
     boolean hadBind = stack.memory().replaced().containsValue(StackMemory.Replacement.IMAGE);
-    for (Service service : stack.services()) {
+    for (Service service : services) {
       ServiceSpec spec = service.spec();
-      DataClaims.mounted(spec).stream()
-          .filter(data -> data.writable() && !covers(data))
-          .forEach(unasked::add);
       if (!spec.isJob()
           && !service.policies().volumeRules().perNode()
           && (unmounted.containsKey(service.name())
@@ -118,11 +132,22 @@ public record DataScan(
         written.put(service.name(), unmounted.getOrDefault(service.name(), List.of()));
       }
     }
-    if (written.isEmpty() && unasked.isEmpty()) {
+    return written;
+  }
+
+  private DataScan withAnswers(
+      Stack stack, List<LocalData> unasked, Map<String, List<String>> written, NodeDisks disks) {
+    // Without data to look for, no other node than those of the tasks may delay the answer.
+    Collection<Node> nodes =
+        unasked.isEmpty()
+            ? written.keySet().stream().flatMap(name -> hosts(stack, name)).distinct().toList()
+            : stack.state().nodes().values();
+    if (nodes.isEmpty()) {
       return this;
     }
+
     DataQuery second = DataSearch.queryFor(unasked).withWritten(written);
-    Inventory prompt = disks.ask(stack.state().nodes().values(), second);
+    Inventory prompt = disks.ask(nodes, second);
     List<Node> late =
         written.keySet().stream()
             .flatMap(name -> silentHosts(stack, name, prompt))
@@ -155,15 +180,33 @@ public record DataScan(
             silentHosts(stack, service, scan.inventory).findFirst().map(scan.inventory::whySilent));
   }
 
-  /** The tasks of a node that is Down are replaced anyway, so it holds up no release. */
+  /** A task's container and a file that it has written, as {@code docker cp} takes them. */
+  public Optional<String> writtenFile(Stack stack, String service) {
+    Map<NodeId, DataReport> reports = atStake.orElse(NONE).inventory.reports();
+    return runningTasks(stack, service)
+        .flatMap(task ->
+            task.nodeId().map(reports::get).flatMap(DataReport::written).stream()
+                .flatMap(written -> written.getOrDefault(service, List.of()).stream())
+                .map(file -> task.fullName(service) + ":" + file))
+        .findFirst();
+  }
+
   private static Stream<Node> silentHosts(Stack stack, String service, Inventory answers) {
-    ClusterState state = stack.state();
-    return stack.service(service).stream()
-        .flatMap(one -> state.streamTasksOf(one.id()))
-        .filter(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
+    return hosts(stack, service).filter(node -> answers.silent().containsKey(node.id()));
+  }
+
+  /** The tasks of a node that is Down are replaced anyway, so it holds up no release. */
+  private static Stream<Node> hosts(Stack stack, String service) {
+    return runningTasks(stack, service)
         .flatMap(task -> task.nodeId().stream())
-        .filter(node -> answers.silent().containsKey(node) && !NodeConditions.isLost(state, node))
-        .flatMap(node -> state.nodes().get(node).stream());
+        .filter(node -> !NodeConditions.isLost(stack.state(), node))
+        .flatMap(node -> stack.state().nodes().get(node).stream());
+  }
+
+  private static Stream<Task> runningTasks(Stack stack, String service) {
+    return stack.service(service).stream()
+        .flatMap(one -> stack.state().streamTasksOf(one.id()))
+        .filter(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task));
   }
 
   /** Without an answer, a pin tells. Nobody can be asked about a file server's share. */

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.model.api.RegistryError;
 import dev.waggle.model.id.NodeId;
@@ -14,8 +15,10 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.values.GitHead;
+import dev.waggle.protocol.data.DataReport;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +138,16 @@ class FileInForceTest {
     assertThatThrownBy(() -> shop.plan(file.formatted(now)))
         .hasMessageContaining("volume shop_data would keep")
         .hasMessageNotContaining("/old");
+
+    shop.world.submit(ServiceCommands.remove("shop_db"));
+    shop.world.pass(3);
+    assertThat(shop.plan(file.formatted(now)).changes()).as("no node has it").isNotEmpty();
+    String settings = DataReport.settingsOf("local", Map.of("type", "nfs", "device", ":/old"));
+    shop.disks.settings.put("n2", Map.of("shop_data", settings));
+    assertThatThrownBy(() -> shop.plan(file.formatted(now)))
+        .hasMessageContaining("volume shop_data on n2 would keep");
+    assertThat(shop.plan(nfs).changes()).isNotEmpty();
+    shop.deploy(file.formatted("{name: data2, " + now.substring(1)));
   }
 
   @ParameterizedTest

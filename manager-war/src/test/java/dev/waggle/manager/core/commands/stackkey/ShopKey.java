@@ -54,7 +54,7 @@ public final class ShopKey implements RequestProposals.Manager {
   private final SiteSource sites = standIn(SiteSource.class, (_, _, _) -> null);
   private final StackWrites writes =
       new StackWrites(proposals, forecaster, shop.registry, shop.disks, shop.layers, sites);
-  final StacksResource stacks =
+  public final StacksResource stacks =
       new StacksResource(proposals, forecaster, shop.registry, shop.disks, shop.layers, sites);
 
   /** The writes of an administrator, or with "" those of the key. */
@@ -138,7 +138,7 @@ public final class ShopKey implements RequestProposals.Manager {
   }
 
   /** Returns the refusal, or "". A refused request must have changed nothing. */
-  String refusal(Supplier<?> request) {
+  public String refusal(Supplier<?> request) {
     ClusterState before = read();
     String why = "";
     try {
@@ -154,7 +154,7 @@ public final class ShopKey implements RequestProposals.Manager {
     return why;
   }
 
-  static byte[] json(Object body) {
+  public static byte[] json(Object body) {
     return EngineJson.api().toJsonBytes(body);
   }
 

@@ -42,6 +42,7 @@ public final class Disks implements NodeDisks {
   public final Map<String, List<FormerNode>> formerNodes = new HashMap<>();
   public final Map<String, Map<String, Instant>> created = new HashMap<>();
   public final Map<String, List<String>> written = new HashMap<>();
+  public final Map<String, Map<String, String>> settings = new HashMap<>();
   public boolean oneEngine;
 
   /** The nodes that need long to tell what tasks have written. */
@@ -131,7 +132,17 @@ public final class Disks implements NodeDisks {
             .map(asked ->
                 written.entrySet().stream()
                     .filter(one -> asked.containsKey(one.getKey()))
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))));
+                    .collect(
+                        Collectors.toMap(
+                            Map.Entry::getKey,
+                            one -> below(asked.get(one.getKey()), one.getValue())))),
+        Optional.ofNullable(settings.get(node)));
+  }
+
+  /** The working directory of each container is /app. */
+  private static List<String> below(List<String> directories, List<String> files) {
+    List<String> asked = directories.isEmpty() ? List.of("/app") : directories;
+    return files.stream().filter(file -> asked.stream().anyMatch(file::startsWith)).toList();
   }
 
   /** Puts a file into a directory. Its text serves as its digest. */

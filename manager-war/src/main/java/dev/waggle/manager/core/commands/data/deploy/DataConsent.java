@@ -148,9 +148,7 @@ public final class DataConsent {
     if (old.stream().map(NodePins::argument).allMatch(given::contains)) {
       for (DataLoss.Loss loss : losses) {
         if (!given.contains(loss.name())) {
-          return Optional.of(
-              "%s. Nothing was changed. %s. If the change is meant, %s"
-                  .formatted(note(loss).format(), Printable.line(loss.remedy()), option));
+          return Optional.of(loss.refusal(note(loss).format(), names()));
         }
       }
       return Optional.of(

@@ -7,7 +7,7 @@ import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.VolumePins;
-import dev.waggle.model.meta.Words;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
@@ -30,7 +30,12 @@ record DataLoss(Stack before, Stack after, DesiredStack wanted, DataHistory hist
    * @param name what {@code --use-data} must have
    * @param remedy how to keep the data
    */
-  record Loss(String service, String name, String text, String remedy) {}
+  record Loss(String service, String name, String text, String remedy) {
+    String refusal(String problem, List<String> names) {
+      return "%s. Nothing was changed. %s. If the change is meant, add --use-data %s"
+          .formatted(problem, Printable.line(remedy), String.join(",", names));
+    }
+  }
 
   /** Data that a service stops using. */
   private record Left(String service, LocalData data, String target) {}
@@ -195,33 +200,10 @@ record DataLoss(Stack before, Stack after, DesiredStack wanted, DataHistory hist
                 "Correct its name, or create it on a node"));
   }
 
-  /** What tasks have written where the image's code stands in for a mount ends with them. */
   private Optional<Loss> ownFiles(Service next) {
-    if (before
+    return before
         .service(next.name())
         .filter(old -> !TaskStaleness.isSameRelease(old, next))
-        .isEmpty()) {
-      return Optional.empty();
-    }
-    String name = next.name() + ":files";
-    List<String> files = wanted.dataScan().writtenBy(next.name());
-    if (files.isEmpty()) {
-      return wanted
-          .dataScan()
-          .whyWrittenIsUnknown(before, next.name())
-          .map(why ->
-              new Loss(
-                  next.name(),
-                  name,
-                  why + ", so its tasks may have written files that a new task lacks",
-                  "Try again when that node answers, or is Down"));
-    }
-    return Optional.of(
-        new Loss(
-            next.name(),
-            name,
-            "its tasks have written %s outside any volume, and a new task starts without that"
-                .formatted(Words.names(files)),
-            "To keep such files, fetch them with \"docker cp\", and give them a volume"));
+        .flatMap(old -> OwnFiles.loss(before, wanted.dataScan(), old.name()));
   }
 }

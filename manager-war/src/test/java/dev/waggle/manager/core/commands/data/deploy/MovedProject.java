@@ -23,15 +23,25 @@ import java.util.OptionalLong;
 /** Base for tests that deploy a Compose project on nodes that may already hold its data. */
 public abstract class MovedProject {
   protected static final String DB = "db: {image: 'db:1', volumes: ['data:/db']}";
-  protected final Shop shop = new Shop();
-  protected final PolicyWorld world = shop.world;
-  protected final Disks disks = shop.disks;
+  protected final Shop shop;
+  protected final PolicyWorld world;
+  protected final Disks disks;
   protected String directory = "/srv/shop";
   protected final Map<String, ClientDirectory> directories = new HashMap<>();
   protected boolean strict;
   protected Optional<Dialect> dialect = Optional.empty();
   protected List<String> useData = List.of();
   protected Optional<Map<String, String>> images = Optional.empty();
+
+  protected MovedProject() {
+    this(new Shop());
+  }
+
+  protected MovedProject(Shop shop) {
+    this.shop = shop;
+    world = shop.world;
+    disks = shop.disks;
+  }
 
   protected StackPlan deploy(String... services) {
     String file =
