@@ -7,6 +7,7 @@ services:
       labels:
         traefik.http.routers.names.rule: Host(`blocked.test`) || Host(`late.test`) || Host(`nat.test`)
         traefik.http.routers.invalid.rule: Host(`*.shop.test`) || Host(`--help`)
+        dev.waggle.site.check: waggle-check.shop.test=off # only this name's certificate is tested
         traefik.http.services.names.loadbalancer.server.port: 80
   old:
     image: busybox:latest

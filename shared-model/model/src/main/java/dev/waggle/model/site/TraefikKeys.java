@@ -48,7 +48,19 @@ public final class TraefikKeys {
 
   private static final Pattern DOCKER_PROVIDER = Pattern.compile("@docker\\s*(,|$)");
 
+  /** The keys that can keep visitors out. A router's parent brings its own middlewares. */
+  private static final Pattern PROTECTION =
+      Pattern.compile(
+          "(?i)traefik\\.(tls\\.options|(http|tcp)\\.(middlewares|(routers|services)\\.[^.]+\\.(middlewares|tls\\.options|parentrefs)))\\b");
+
   private TraefikKeys() {}
+
+  /** Whether the label, spelt as it was meant, may be what keeps visitors out. */
+  public static boolean protects(String key, String value) {
+    String meant = meant(key).orElse(key);
+    return PROTECTION.matcher(meant).lookingAt()
+        || (meant.equals("traefik.enable") && value.equalsIgnoreCase("false"));
+  }
 
   /** Says why the label has no effect, and what to do. It does not quote the value. */
   public static Optional<String> problem(String key, String value) {
@@ -60,7 +72,10 @@ public final class TraefikKeys {
       return Optional.of(
           "Traefik finds what a swarm's labels define under @swarm, not @docker, and drops a router that refers to nothing: remove the suffix @docker");
     }
-    return meant(key).map(meant -> "Traefik does not know this key: the nearest is " + meant);
+    // A mistyped KEY:VALUE has its value in the key.
+    return meant(key)
+        .map(meant ->
+            "Traefik does not know this key: the nearest is " + meant.split("[:\\s]", 2)[0]);
   }
 
   /** Returns the key that was probably meant, if this one is wrong. */

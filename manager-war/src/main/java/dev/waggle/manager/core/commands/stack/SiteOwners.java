@@ -4,12 +4,14 @@ import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.rules.site.RecipeProxy;
 import dev.waggle.manager.core.rules.site.SiteClash;
+import dev.waggle.manager.core.rules.text.Texts;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.site.Rule;
 import dev.waggle.model.site.Site;
+import dev.waggle.model.site.TraefikKeys;
 import dev.waggle.model.site.TraefikLabels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -20,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Refuses a stack that would take another's site, or whose sites no proxy would serve. */
+/**
+ * Refuses a stack that would take another's site, or whose sites no proxy would serve or protect.
+ */
 record SiteOwners(Stack before, DesiredStack wanted) {
   private static final int MAX_SHOWN = 100;
   private static final int MAX_UNREADABLE = 20;
@@ -70,6 +74,38 @@ record SiteOwners(Stack before, DesiredStack wanted) {
       }
     }
     return List.copyOf(warnings.values());
+  }
+
+  /** Refuses a new or changed protection without effect. A rollback may return to one. */
+  void requireProtections(Stack after) {
+    if (wanted.target().isPresent()) {
+      return;
+    }
+    Optional<RecipeProxy> proxy = RecipeProxy.of(after.state());
+    for (ServiceSpec spec : wanted.services()) {
+      String name = spec.nameOrEmpty();
+      Map<String, String> old =
+          before.service(name).map(one -> inForce(one.spec())).orElse(Map.of());
+      inForce(spec)
+          .forEach((key, value) -> {
+            if (value.equals(old.get(key)) || !TraefikKeys.protects(key, value)) {
+              return;
+            }
+            // Only the key is judged for another proxy: in Traefik 2 the suffix @docker is right.
+            boolean isOurs = proxy.isPresent() && proxy.get().servesAlone(spec);
+            Optional<String> problem = TraefikKeys.problem(key, isOurs ? value : "");
+            if (problem.isPresent()) {
+              String text =
+                  "the site would be unprotected, or have no route: correct this label, or remove it. ";
+              throw refusal(note(name, key, text + Texts.capitalize(problem.get())));
+            }
+          });
+    }
+  }
+
+  private static Map<String, String> inForce(ServiceSpec spec) {
+    TraefikLabels labels = TraefikLabels.of(spec);
+    return labels.isEnabled() ? labels.labels() : Map.of();
   }
 
   /** Such a rule makes no site, so no check would show that Traefik drops its router. */

@@ -79,6 +79,7 @@ record StackWriter(
     List<String> leftOver = services.prune();
     int unchanged = services.writeAll(KeptStops.of(before, wanted, startsStopped));
     Stack after = new Stack(draft.state(), before.name());
+    sites.requireProtections(after);
     writer.notes.addAll(sites.check(after));
     writer.notes.addAll(sites.unreadableRules(after));
     writer.notes.addAll(new RestartNotes(before, after).notes());

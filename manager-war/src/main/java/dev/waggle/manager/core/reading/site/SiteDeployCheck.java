@@ -111,7 +111,7 @@ record SiteDeployCheck(
   private boolean isToBlame(SiteJudgement site) {
     Watched watched = site.watched();
     Answer answer = site.answer();
-    if (!answersFor(watched) || !(watched.site().isDeclared() || watched.history().hasAnswered())) {
+    if (!answersFor(watched) || !mustAnswer(site)) {
       return false;
     }
     boolean hasOtherName =
@@ -122,6 +122,15 @@ record SiteDeployCheck(
         || (answer.grade().isEmpty()
             && watched.isBlamed()
             && (hasFailed() || answer.status() == 0));
+  }
+
+  /** New labels may be meant for another proxy, or for a maintenance page before another site. */
+  private static boolean mustAnswer(SiteJudgement site) {
+    Watched watched = site.watched();
+    return watched.site().isDeclared()
+        || watched.history().hasAnswered()
+        || (site.proxy().servesAlone(watched.service().spec())
+            && !(site.answer().isMaintenance() && watched.hasRival()));
   }
 
   /** Remembers a failure. A task that does not listen yet is none before its grace has ended. */

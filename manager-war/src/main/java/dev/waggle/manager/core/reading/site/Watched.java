@@ -223,6 +223,11 @@ public final class Watched {
     return cover;
   }
 
+  /** Whether a router of another service matches the site's request, too. */
+  boolean hasRival() {
+    return rivals.stream().anyMatch(rival -> !rival.service().name().equals(site.service()));
+  }
+
   boolean isCoveredAt(long millis) {
     return cover.isPresent() || millis < coveredMillis;
   }

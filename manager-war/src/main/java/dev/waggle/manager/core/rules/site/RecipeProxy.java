@@ -16,6 +16,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -81,11 +82,25 @@ public record RecipeProxy(ClusterState state, Service service) {
       return false;
     }
     Set<String> own = networks(state, spec);
+    return own.contains(NETWORK) || !hasOtherTraefik(own);
+  }
+
+  /** Whether the service is on this proxy's network, and nothing hints at a proxy of its own. */
+  public boolean servesAlone(ServiceSpec spec) {
+    Set<String> own = networks(state, spec);
+    Map<String, String> labels = TraefikLabels.of(spec).labels();
     return own.contains(NETWORK)
-        || state.services().stream()
-            .filter(other -> !other.id().equals(service.id()))
-            .filter(other -> other.spec().imageOrEmpty().matches("(.*/)?traefik([:@].*)?"))
-            .allMatch(other -> Collections.disjoint(own, networks(state, other.spec())));
+        && Stream.of("traefik.swarm.network", "traefik.docker.network")
+            .map(key -> labels.getOrDefault(key, NETWORK))
+            .allMatch(name -> name.equals(NETWORK) || !own.contains(name))
+        && !hasOtherTraefik(own);
+  }
+
+  private boolean hasOtherTraefik(Set<String> networks) {
+    return state.services().stream()
+        .filter(other -> !other.id().equals(service.id()))
+        .filter(other -> other.spec().imageOrEmpty().matches("(.*/)?traefik([:@].*)?"))
+        .anyMatch(other -> !Collections.disjoint(networks, networks(state, other.spec())));
   }
 
   /** Whether Traefik drops the router. A copy of the recipe may define further entry points. */

@@ -118,10 +118,10 @@ class SiteCheckTest extends SiteDeploys {
 
   @Test
   void the_cause_hides_a_value_that_a_typo_has_put_into_the_key() {
-    String typo = "\n        'traefik.http.middleware.auth.basicauth.users:anna:hunter2': ''";
+    String typo = "\n        'traefik.http.service.auth.loadbalancer.server.url:anna:hunter2': ''";
     deploy(PLAIN.replace("labels:", "labels:" + typo), answer(Kind.NO_ROUTE, 404));
 
-    assertThat(cause()).contains("traefik.http.middlewares.auth").doesNotContain("hunter2");
+    assertThat(cause()).contains("traefik.http.services.auth").doesNotContain("hunter2");
   }
 
   @Test
@@ -151,10 +151,49 @@ class SiteCheckTest extends SiteDeploys {
   }
 
   @Test
+  void a_new_site_with_traefik_s_labels_must_answer() {
+    assertThat(deploy(PLAIN, http(502))).isEqualTo(Outcome.FAILED);
+    assertThat(deploy(PLAIN.replace("8000", "81"), answer(Kind.NO_ROUTE, 404)))
+        .isEqualTo(Outcome.FAILED);
+    assertThat(deploy(PLAIN.replace("8000", "82"), http(503))).isEqualTo(Outcome.FAILED);
+    assertThat(deploy(PLAIN.replace("8000", "83"), http(404))).isEqualTo(Outcome.PASSED);
+  }
+
+  @Test
+  void a_new_site_that_may_be_another_proxy_s_only_warns() {
+    String entry =
+        PLAIN.replace("labels:", "labels:\n        traefik.http.routers.shop.entrypoints: https");
+    String both = entry.replace("[web]", "[web, default]");
+    for (String yaml :
+        List.of(
+            entry.replace("[web]", "[default]"),
+            both.replace("db:1", "traefik:v2"),
+            both.replace("labels:", "labels:\n        traefik.docker.network: shop_default"))) {
+      tracker = new SiteTracker(); // or the answer before would excuse it
+      assertThat(follow(rollOutUnseen(yaml), _ -> http(502))).as(yaml).isEqualTo(Outcome.WARNING);
+    }
+  }
+
+  private SiteCheck.Request rollOutUnseen(String yaml) {
+    shop.rollOut(yaml);
+    return new SiteCheck.Request(shop.stack().newestNumber(), "c" + checks++, true, List.of());
+  }
+
+  @Test
+  void a_new_router_that_no_request_can_reach_is_not_asked() {
+    setUpHttps(HTTPS.replace("ports:", "command: [\"--entryPoints.api.address=:8443\"], ports:"));
+    for (String yaml :
+        List.of(
+            PLAIN.replace("labels:", "labels:\n        traefik.http.routers.shop.entrypoints: api"),
+            PLAIN.replace("`)", "`) && Method(`POST`)"),
+            PLAIN.replace("`)", "`) && ClientIP(`192.0.2.9`)"))) {
+      deploy(yaml, answer(Kind.NO_ROUTE, 404));
+      assertThat(last.sites()).as(yaml).isEmpty();
+    }
+  }
+
+  @Test
   void other_failures_only_warn() {
-    assertThat(deploy(PLAIN, http(502))).as("never answered").isEqualTo(Outcome.WARNING);
-    assertThat(deploy(PLAIN.replace("8000", "81"), http(502))).isEqualTo(Outcome.WARNING);
-    assertThat(deploy(PLAIN.replace("8000", "82"), http(500))).isEqualTo(Outcome.WARNING);
     deploy(DECLARED, http(200));
     assertThat(deploy(DECLARED, http(500))).as("no change").isEqualTo(Outcome.WARNING);
     assertThat(deploy(DECLARED.replace("db:1", "db:2"), http(500))).isEqualTo(Outcome.WARNING);
@@ -297,7 +336,8 @@ class SiteCheckTest extends SiteDeploys {
   @Test
   void a_site_that_never_answered_does_not_keep_a_revision_failed() {
     fixed.put("wiki.test", http(502));
-    String first = DECLARED.replace("services:\n", WIKI);
+    // Outside the network web it may be another proxy's.
+    String first = DECLARED.replace("services:\n", WIKI.replace("[web]", "[default]"));
     deploy(first, http(200));
     String second = first.replace("web:1", "web:2").replace("3000", "3001");
     assertThat(deploy(second, http(502))).isEqualTo(Outcome.FAILED);

@@ -12,7 +12,9 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,6 +119,65 @@ class SiteOwnersTest {
           assertThat(note.strict().isError()).isFalse();
         });
     assertThat(warnings("off", plain("b", "b", rule, "traefik.enable: false"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "traefik.http.routers.a.middleware: auth",
+        "treafik.http.routers.a.middlewares: auth",
+        "traefik.http.routers.a.middlewares: auth@docker",
+        "traefik.http.routers.a.tls.option: mutual",
+        "traefik.http.routers.a.parentRefs: guard",
+        "traefik.http.middleware.auth.basicauth.users: hunter2",
+        "traefik.tls.options.default.clientAuth.clientAuthType: RequireAndVerifyClientCert",
+        "'traefik.http.middleware.auth.basicauth.users:anna:hunter2': ''",
+        "traefik.enabled: false"
+      })
+  void a_protection_without_effect_is_refused(String label) {
+    setUpHttps();
+    assertThatThrownBy(() -> deploy("shop", plain("a", "a", SHOP, label)))
+        .hasMessageContainingAll("compose.yaml:9: ", "unprotected")
+        .hasMessageNotContaining("hunter2");
+    assertThat(shop.world.state().serviceNamed("shop_web")).isEmpty();
+  }
+
+  @Test
+  void a_protection_without_effect_only_warns_until_it_changes() {
+    setUpHttps();
+    String typo = "traefik.http.routers.a.middleware";
+    deploy("shop", plain("a", "a", SHOP));
+    var spec = shop.world.stored("shop_web").spec();
+    var labels = new HashMap<>(spec.labelsOrEmpty());
+    labels.put(typo, "auth");
+    shop.world.deploy(spec.withLabels(Optional.of(labels)));
+    String old = plain("a", "a", SHOP, typo + ": auth");
+
+    assertThat(warnings("shop", old.replace("web:1", "web:2")))
+        .anyMatch(note -> note.text().contains("the nearest is"));
+    shop.converge();
+    assertRefused("shop", old.replace("auth", "login"), "the nearest is " + typo + "s");
+    deploy("shop", plain("a", "a", SHOP));
+    shop.rollBack();
+    assertThat(shop.world.stored("shop_web").spec().labelsOrEmpty()).containsKey(typo);
+  }
+
+  @Test
+  void a_label_that_does_no_harm_is_not_refused() {
+    setUpHttps();
+    String middlewares = "traefik.http.routers.a.middlewares: auth@docker";
+    deploy(
+        "shop",
+        plain("a", "a", SHOP, "traefik.enabled: true", "traefik.http.routers.a.priorty: 1"));
+    String off = plain("a", "a", SHOP, middlewares, "traefik.enable: false");
+    deploy("shop", off);
+    assertRefused("shop", off.replace("false", "true"), "@docker");
+    String ownProxy =
+        plain("a", "a", SHOP, middlewares)
+            .replace("[web]", "[default]")
+            .replace("services:\n", "services:\n  proxy: {image: 'traefik:v2'}\n");
+    deploy("own", ownProxy);
+    assertRefused("own", ownProxy.replace("middlewares", "middleware"), "the nearest is");
   }
 
   @Test
