@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.sim.PolicySpecs.Policy;
+import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.check.PolicyChecks;
 import dev.waggle.sim.check.PolicyChecks.Situation;
 import dev.waggle.sim.world.Bug;
@@ -76,6 +78,34 @@ class PoliciesSimTest {
     world.await("first run", 65_000, hasRun);
     work.restore(backup, checks::restored);
     world.await("next run", 65_000, hasRun);
+  }
+
+  /** Random runs rarely cover this: most of their deploys replace the dependency, too. */
+  @Test
+  void a_crashing_dependency_holds_up_no_fix() {
+    Simulation world = new Simulation(1);
+    new PolicyChecks(world);
+    Workload work = new Workload(world);
+    work.begin(0, 0);
+    PolicySpecs specs = new PolicySpecs(world.workDice());
+    ServiceSpec db = specs.service("db", 1).withUpdateConfig(UpdateConfig.DEFAULT);
+    work.operator().create(PolicySpecs.inStack(db, ""));
+    work.operator().create(PolicySpecs.inStack(specs.service("app", 1), "db"));
+    world.pass(40_000);
+    release(work.operator(), "shop_db", SimEngine.CRASHING + ":1");
+    world.pass(90_000);
+    release(work.operator(), "shop_app", "alpine:2");
+    world.pass(60_000);
+    assertThat(Operator.service(world.state(), "shop_app").hold()).isEmpty();
+  }
+
+  private static void release(Operator operator, String name, String image) {
+    operator.achieve(
+        name + " gets " + image,
+        state -> Operator.service(state, name).spec().imageOrEmpty().equals(image),
+        state ->
+            Operator.changed(
+                Operator.service(state, name), spec -> PolicySpecs.withImage(spec, image)));
   }
 
   @TestFactory

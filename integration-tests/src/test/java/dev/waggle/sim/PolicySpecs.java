@@ -102,7 +102,7 @@ record PolicySpecs(Dice dice) {
     return labelled(spec, "cron.verify", "*/2 * * * *");
   }
 
-  private static ServiceSpec inStack(ServiceSpec spec, String needs) {
+  static ServiceSpec inStack(ServiceSpec spec, String needs) {
     ServiceSpec named = with(spec, Labels.STACK, STACK).withName(STACK + "_" + spec.nameOrEmpty());
     return needs.isEmpty() ? named : labelled(named, "depends-on", needs);
   }

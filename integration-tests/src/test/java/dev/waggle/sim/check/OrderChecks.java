@@ -2,9 +2,11 @@ package dev.waggle.sim.check;
 
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeConditions;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Hold;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
@@ -22,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Checks that a new spec starts and stops no task until its dependencies are ready, and waits no
- * longer. There is one stack, and each deploy gives all its images a new tag.
+ * Checks that a new spec starts and stops no task until its dependencies are ready or were crashing
+ * before, and waits no longer. There is one stack, and each deploy gives all its images a new tag.
  */
 final class OrderChecks implements PolicyCheck {
   private static final long QUIET = 10_000;
@@ -98,7 +100,8 @@ final class OrderChecks implements PolicyCheck {
       Release release = Release.of(service);
       if (!areReady(state, service, _ -> true)) {
         idle.remove(service.id());
-      } else if (unwritten.getOrDefault(release, Set.of()).isEmpty()) {
+      }
+      if (unwritten.getOrDefault(release, Set.of()).isEmpty() && mayStart(step, service)) {
         cleared.add(release);
       }
     }
@@ -115,6 +118,43 @@ final class OrderChecks implements PolicyCheck {
               || Step.beside(state, task).stream().anyMatch(Step::serves),
           () -> "a task is stopped for a held spec: " + task);
     }
+  }
+
+  private static boolean mayStart(Step step, Service service) {
+    ClusterState state = step.after();
+    Optional<Hold> ofFix =
+        service
+            .hold()
+            .or(() -> step.before().services().get(service.id()).flatMap(Service::hold))
+            .filter(hold -> hold.previous() != Hold.Previous.NONE || isJobOfFix(state, service));
+    return needs(service).stream()
+        .map(state::serviceNamed)
+        .allMatch(found ->
+            found
+                .filter(other ->
+                    isReady(state, other, _ -> true)
+                        || ofFix.filter(hold -> wasCrashing(state, other, hold)).isPresent())
+                .isPresent());
+  }
+
+  /** Whether a service that runs waits for this job, also through other jobs. */
+  private static boolean isJobOfFix(ClusterState state, Service job) {
+    return job.isUnscheduledJob()
+        && state.services().stream()
+            .filter(one -> one.hold().isPresent() && needs(one).contains(job.name()))
+            .anyMatch(one -> one.previousSpecServes() || isJobOfFix(state, one));
+  }
+
+  /** A dependency holds up no fix if it serves nobody, and its spec was crashing before. */
+  private static boolean wasCrashing(ClusterState state, Service other, Hold hold) {
+    List<Task> tasks = state.streamTasksOf(other.id()).filter(Invariants::wanted).toList();
+    return !other.spec().isJob()
+        && tasks.stream()
+            .noneMatch(task -> Step.serves(task) && NodeConditions.isHeard(state, task))
+        && tasks.stream()
+            .filter(task -> Release.of(state, task).equals(Release.of(other)))
+            .flatMap(task -> task.bookkeeping().failures().stream())
+            .anyMatch(loop -> loop.isCrashLoop() && loop.since().isBefore(hold.since()));
   }
 
   /** A cron job runs without a new release of its dependencies, but never with a held spec. */

@@ -149,7 +149,8 @@ public final class StackRollback {
     List<LoadedStack> earlier = new ArrayList<>(List.of(then));
     stack.revisions().stream()
         .filter(one ->
-            one.number() <= origin.number()
+            !values.returnsToLastGood()
+                && one.number() <= origin.number()
                 && one.source().filter(KeptSource::isPartial).isPresent())
         .map(
             one -> ValueSources.load(stack, origin, new ValueSheet(revisions.at(one.number() - 1))))
@@ -171,7 +172,7 @@ public final class StackRollback {
           new KeyValues(stack, new ValueUses(today, now.uses(), now.supplies()))
               .guardOfAdministrator(loaded, () -> Evidence.NONE);
     }
-    return wanted -> patched(wanted, origin, earlier, now);
+    return wanted -> patched(wanted, origin, earlier, now, values.returnsToLastGood());
   }
 
   /** Whether the newest revision differs from the target only by what values give. */
@@ -194,7 +195,11 @@ public final class StackRollback {
   }
 
   private DesiredStack patched(
-      DesiredStack wanted, StackRevision origin, List<LoadedStack> earlier, LoadedStack now) {
+      DesiredStack wanted,
+      StackRevision origin,
+      List<LoadedStack> earlier,
+      LoadedStack now,
+      boolean undoesFailure) {
     LoadedStack then = earlier.getFirst();
     List<PayloadSpec> changed =
         earlier.stream()
@@ -216,7 +221,8 @@ public final class StackRollback {
             SpecPatch.apply(patched, old.service(spec.nameOrEmpty()).orElse(to.get()), to.get());
       }
       // The revisions from before --only may be gone.
-      if (wanted.target().equals(Optional.of(origin))
+      if (!undoesFailure
+          && wanted.target().equals(Optional.of(origin))
           && stack.service(spec.nameOrEmpty()).isPresent()) {
         patched =
             SpecPatch.keepingEnv(

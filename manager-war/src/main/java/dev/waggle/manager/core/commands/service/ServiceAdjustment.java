@@ -95,7 +95,8 @@ public record ServiceAdjustment(
             .then(id ->
                 administrator
                     ? Verdict.accepted(id)
-                    : ServiceRollback.checkFallback(draft, service));
+                    : ServiceRollback.checkFallback(draft, service))
+            .then(_ -> DeferredJobs.resume(draft, context, service));
   }
 
   /** A new spec would stop the command half-way, and nothing would start it again. */

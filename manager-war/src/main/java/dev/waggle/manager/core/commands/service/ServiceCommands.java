@@ -49,7 +49,14 @@ public final class ServiceCommands {
    * @throws RejectedException when the spec is faulty
    */
   public static Command<ServiceId> update(String reference, ServiceUpdate update) {
-    return command(reference, update, decision -> decision.update(Cause.UPDATE));
+    return command(
+        reference,
+        update,
+        decision ->
+            decision
+                .update(Cause.UPDATE, false)
+                .then(_ ->
+                    DeferredJobs.resume(decision.draft(), decision.context(), decision.service())));
   }
 
   /**

@@ -36,7 +36,7 @@ public final class StackService {
     Cause cause = rollback ? Cause.STACK_ROLLBACK : Cause.UPDATE;
     ServiceUpdate update =
         new ServiceUpdate(old.version().index(), spec, login, ServiceUpdate.AuthFrom.SAME_REGISTRY);
-    return ServiceCommands.command(old.key(), update, decision -> decision.update(cause))
+    return ServiceCommands.command(old.key(), update, decision -> decision.update(cause, true))
         .decide(draft, context);
   }
 

@@ -21,7 +21,8 @@ import java.util.Optional;
 record UpdateDecision(
     Draft draft, DecisionContext context, Service service, ServiceUpdate request) {
 
-  Verdict<ServiceId> update(Cause cause) {
+  /** A deploy has checked the versions itself, and may have amended the service since. */
+  Verdict<ServiceId> update(Cause cause, boolean isOfDeploy) {
     ServiceSpec sent = request.spec();
     Optional<Rejection> refusal =
         NetworkTargets.refusal(draft.state(), sent)
@@ -31,7 +32,7 @@ record UpdateDecision(
                 SpecFaults.newLabelFault(Labels.faults(sent), () -> Labels.faults(service.spec())))
             .or(this::noPreviousCredentials)
             .or(() -> PublishedPorts.conflict(draft.state(), sent, Optional.of(service)))
-            .or(this::staleVersion);
+            .or(() -> isOfDeploy ? Optional.empty() : staleVersion());
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.commands.stack;
 
+import dev.waggle.manager.core.commands.service.DeferredJobs;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What must not run while a person has services stopped, since data may be being restored. A deploy
@@ -87,30 +87,11 @@ record KeptStops(List<ServiceSpec> specs, Set<String> byHand, Map<String, Servic
         : Stopped.stop(spec);
   }
 
-  /**
-   * Whether the job may be the migration of a stopped service. It belongs to the services that wait
-   * for it, or else to those with its image, or else to all.
-   */
+  /** Whether the job may be the migration of a stopped service. */
   boolean defers(ServiceSpec job) {
     if (!job.isJob() || Labels.policies(job).cron().isPresent()) {
       return false;
     }
-    return Stream.<Predicate<ServiceSpec>>of(
-            spec -> waitsFor(spec, job.nameOrEmpty(), new HashSet<>()),
-            spec -> spec.imageOrEmpty().equals(job.imageOrEmpty()),
-            _ -> true)
-        .map(owns -> specs.stream().filter(spec -> !spec.isJob()).filter(owns).toList())
-        .filter(owners -> !owners.isEmpty())
-        .limit(1)
-        .flatMap(List::stream)
-        .anyMatch(this::keeps);
-  }
-
-  private boolean waitsFor(ServiceSpec spec, String job, Set<String> seen) {
-    List<String> needed = Labels.policies(spec).dependsOn();
-    return needed.contains(job)
-        || specs.stream()
-            .filter(next -> needed.contains(next.nameOrEmpty()) && seen.add(next.nameOrEmpty()))
-            .anyMatch(next -> waitsFor(next, job, seen));
+    return DeferredJobs.owners(job, specs).stream().anyMatch(this::keeps);
   }
 }

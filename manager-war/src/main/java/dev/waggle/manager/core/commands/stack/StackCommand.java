@@ -187,7 +187,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
           "the stack would have no service: give --profile, or remove it with \"docker stack rm\"");
     }
     next.values().ifPresent(values -> values.requireCurrent(draft.state()));
-    Stack before = new FirstProtection(stored, next).apply(draft, context);
+    Stack stopped = new ScaledToZero(draft, context, stored).stopFor(next, options);
+    Stack before = new FirstProtection(stopped, next).apply(draft, context);
     StackWriter.Written written =
         StackWriter.write(draft, context, before, next, options.startsStopped());
     OlderCommit commits = new OlderCommit(before, options.head());

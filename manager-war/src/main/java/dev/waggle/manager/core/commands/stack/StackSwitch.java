@@ -24,6 +24,7 @@ import dev.waggle.model.stack.ServiceNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -43,7 +44,8 @@ public enum StackSwitch {
     return Command.of(
         Function.identity(),
         (draft, context) -> {
-          Stack before = Stack.existing(draft.state(), stack).orThrow();
+          Stack stored = Stack.existing(draft.state(), stack).orThrow();
+          Stack before = new ScaledToZero(draft, context, stored).stopAllBut(Set.of());
           return Verdict.accepted(apply(draft, context, before, request.services()));
         });
   }
@@ -121,7 +123,7 @@ public enum StackSwitch {
     ServiceSpec spec = Stopped.start(needed.spec());
     if (spec.isReplicated() && spec.replicas() == 0) {
       throw RejectedException.badParameter(
-          "%s would wait for %s, which was scaled to 0: scale that up, or run \"waggle stack deploy\""
+          "%s would wait for %s, which was scaled to 0: scale that up"
               .formatted(service.name(), needed.name()));
     }
   }

@@ -34,6 +34,7 @@ public final class ValueRollback {
   private final Set<ValueKey> kept = new HashSet<>();
   private final boolean hasFailed;
   private final boolean restoresWhatRan;
+  private final boolean returnsToLastGood;
 
   /**
    * @param failed the revision that its own deploy undoes
@@ -57,10 +58,10 @@ public final class ValueRollback {
             .put(brought.key(), new RevisedValue(brought.key(), brought.value(), undone.number()));
       }
     }
+    returnsToLastGood = hasFailed && target.number() == good;
     // A secret that was replaced by hand meanwhile is no part of the failed release.
     restoresWhatRan =
-        hasFailed
-            && target.number() == good
+        returnsToLastGood
             && sheet.all().stream()
                 .noneMatch(value ->
                     !value.secrets().isEmpty() && value.at().isAfter(target.summary().createdAt()));
@@ -80,6 +81,11 @@ public final class ValueRollback {
   /** Whether the target's specs can be taken as they are. */
   public boolean restoresWhatRan() {
     return restoresWhatRan || sheet.base().equals(StackValues.none(stack.name()));
+  }
+
+  /** Whether it only undoes a failure, so that what {@code --only} had left out stays behind. */
+  public boolean returnsToLastGood() {
+    return returnsToLastGood;
   }
 
   /** Whether the rollback undoes one revision that has worked, and has changed values. */

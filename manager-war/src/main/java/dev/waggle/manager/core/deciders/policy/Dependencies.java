@@ -30,9 +30,11 @@ import dev.waggle.model.task.TaskState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -104,16 +106,18 @@ public record Dependencies(
             .flatMap(task -> CrashLoop.of(state, task).stream())
             .anyMatch(loop -> loop.since().isBefore(hold.since()))
         && (hold.previous() != Hold.Previous.NONE
-            || (holdsUpRelease(held) && staysBroken(other, hold)));
+            || (holdsUpRelease(held, new HashSet<>()) && staysBroken(other, hold)));
   }
 
-  /** Whether it is a job, such as a migration, for which the new spec of a service waits. */
-  private boolean holdsUpRelease(Service job) {
+  /** Whether it is a job for which the new spec of a service waits, also through other jobs. */
+  private boolean holdsUpRelease(Service job, Set<String> seen) {
     return job.isUnscheduledJob()
+        && seen.add(job.name())
         && job.stack().stream()
             .flatMap(stack -> state.servicesOfStack(stack).stream())
-            .anyMatch(
-                one -> one.previousSpecServes() && one.policies().dependsOn().contains(job.name()));
+            .filter(
+                one -> one.hold().isPresent() && one.policies().dependsOn().contains(job.name()))
+            .anyMatch(one -> one.previousSpecServes() || holdsUpRelease(one, seen));
   }
 
   /** A job has few attempts, so the release first gets its chance to mend the dependency. */

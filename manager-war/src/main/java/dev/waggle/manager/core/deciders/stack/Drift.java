@@ -77,14 +77,24 @@ public final class Drift {
       return List.of();
     }
     Stack stack = new Stack(state, service.stack().orElseThrow());
+    boolean hadReplicas =
+        stack
+            .newest()
+            .flatMap(newest -> newest.specOf(service.name()))
+            .filter(stored -> stored.isReplicated() && stored.replicas() > 0)
+            .isPresent();
+    String outlook =
+        hadReplicas && service.spec().replicas() == 0
+            ? "it stays stopped until you scale it up, run \"waggle stack start\" or confirm a deploy"
+            : "the next \"waggle stack deploy\" sets what the file says";
     return stack.newest().stream()
         .flatMap(revision -> revision.content().services().stream())
         .filter(stored -> stored.nameOrEmpty().equals(service.name()))
         .map(stored -> fields(stack, stored, service).stream().map(Field::name).toList())
         .filter(names -> !names.isEmpty())
         .map(names ->
-            "%s now differs from revision %s of its stack in %s: the next \"waggle stack deploy\" sets what the file says"
-                .formatted(service.name(), stack.newestNumber(), Words.names(names)))
+            "%s now differs from revision %s of its stack in %s: %s"
+                .formatted(service.name(), stack.newestNumber(), Words.names(names), outlook))
         .toList();
   }
 }

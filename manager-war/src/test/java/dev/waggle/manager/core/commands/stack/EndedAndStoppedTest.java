@@ -4,11 +4,13 @@ import static dev.waggle.manager.core.commands.stack.StackSwitch.START;
 import static dev.waggle.manager.core.commands.stack.StackSwitch.STOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.commands.service.ServiceAdjustment;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.ServiceNames;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,6 +176,104 @@ class EndedAndStoppedTest {
     assertThat(world.running(WEB)).isEmpty();
     type(START, WEB);
     assertThat(images(WEB)).containsExactly("web:1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "deploy: {replicas: 2}",
+        "volumes: [/data]",
+        "deploy: {labels: {dev.waggle.autoscale: 2-4, dev.waggle.autoscale.cpu: 70%}}, cpus: 1"
+      })
+  void a_scale_to_0_is_a_stop(String more) {
+    shop.rollOut(web(more));
+    shop.disks.settle(world);
+    int replicas = world.running(WEB).size();
+    world.scale(WEB, 0);
+    assertThat(shop.deploy(web(more)).changes()).isEmpty();
+    assertThat(shop.deploy(web(more).replace("web:1", "web:2")).stopped()).contains(List.of(WEB));
+    passes();
+    assertThat(world.running(WEB)).isEmpty();
+    type(START);
+    world.pass(40);
+    assertThat(images(WEB)).hasSize(replicas).containsOnly("web:2");
+
+    world.scale(WEB, 0);
+    world.pass(10);
+    type(START);
+    assertThat(world.running(WEB)).hasSize(replicas);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"docker", "console", "start", "plan"})
+  void the_migration_waits_until_a_scale_to_0_ends(String by) {
+    shop.rollOut(APP);
+    world.scale(WEB, 0);
+    assertThat(shop.deploy(NEXT).stopped()).contains(List.of(MIGRATE, WEB));
+    passes();
+    assertThat(world.running(MIGRATE)).isEmpty();
+    shop.attended = true;
+    switch (by) {
+      case "docker" -> world.scale(WEB, 1);
+      case "console" ->
+          world.submit(
+              new ServiceAdjustment(
+                      Optional.of(1L), Optional.empty(), false, Optional.empty(), false)
+                  .command(WEB));
+      case "start" -> type(START, WEB);
+      default -> shop.deploy(NEXT);
+    }
+    world.pass(15);
+    assertThat(images(MIGRATE)).containsExactly("web:2");
+    assertThat(world.running(WEB)).isEmpty();
+    shop.end(MIGRATE, TaskState.COMPLETE);
+    world.pass(30);
+    assertThat(images(WEB)).containsExactly("web:2");
+    assertThat(images("shop_worker")).containsExactly("web:2");
+  }
+
+  @Test
+  void the_migration_waits_for_the_last_scale() {
+    shop.rollOut(APP);
+    world.scale(WEB, 0);
+    world.scale("shop_worker", 0);
+    shop.deploy(NEXT);
+    world.scale(WEB, 1);
+    world.pass(30);
+    assertThat(world.running(MIGRATE)).isEmpty();
+    world.scale("shop_worker", 1);
+    world.pass(15);
+    assertThat(images(MIGRATE)).containsExactly("web:2");
+  }
+
+  @Test
+  void a_scale_to_0_outlasts_a_confirmed_deploy_that_leaves_the_service_out() {
+    shop.rollOut(APP);
+    world.scale("shop_admin", 0);
+    shop.attended = true;
+    shop.rollOut(NEXT.replace("image: admin", "image: admin, profiles: [tools]"));
+    shop.attended = false;
+    assertThat(shop.deploy(NEXT).stopped()).contains(List.of("shop_admin"));
+  }
+
+  @Test
+  void other_replicas_in_the_file_end_a_scale_to_0() {
+    shop.rollOut(web(""));
+    world.scale(WEB, 0);
+    shop.rollOut(web("deploy: {replicas: 2}"));
+    assertThat(world.running(WEB)).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'{\"Revision\":2}', 1", "'{\"Revision\":1}', 0", "{}, 0", "'{\"From\":2}', 0"})
+  void only_a_rollback_of_the_drift_ends_a_scale_to_0(String request, int replicas) {
+    shop.rollOut(web(""));
+    shop.rollOut(web("init: true"));
+    world.scale(WEB, 0);
+    shop.rollBack(request);
+    passes();
+    assertThat(world.running(WEB)).hasSize(replicas);
   }
 
   @ParameterizedTest

@@ -473,16 +473,23 @@ class RolloutScopeTest {
         .orThrow();
   }
 
-  @Test
-  void a_job_runs_for_a_fix_once_its_crashing_dependency_has_failed_again() {
+  @ParameterizedTest
+  @ValueSource(strings = {"migrate", "seed"})
+  void a_job_runs_for_a_fix_once_its_crashing_dependency_has_failed_again(String last) {
     String file =
-        FILE.replace("depends_on: [pg]", "depends_on: [migrate]")
+        FILE.replace("depends_on: [pg]", "depends_on: [" + last + "]")
             .replace(
                 "  worker:",
-                "  migrate: {image: 'job:1', depends_on: [worker], deploy: {mode: replicated-job}}\n  worker:");
+                """
+                  migrate: {image: 'job:1', depends_on: [worker], deploy: {mode: replicated-job}}
+                  seed: {image: 'job:1', depends_on: [migrate], deploy: {mode: replicated-job}}
+                  worker:\
+                """);
     shop.deploy(file);
     world.pass(10);
     world.end(world.running("shop_migrate"), TaskState.COMPLETE);
+    world.pass(5);
+    world.end(world.running("shop_seed"), TaskState.COMPLETE);
     assertThat(verdict()).isEqualTo(Rollout.CONVERGED);
     crashLoop("shop_worker");
     world.hang(task -> image(task).equals("worker:1"));
@@ -497,6 +504,8 @@ class RolloutScopeTest {
     world.pass(5);
     assertThat(world.running("shop_migrate")).hasSize(1);
     world.end(world.running("shop_migrate"), TaskState.COMPLETE);
+    world.pass(5);
+    world.end(world.running("shop_seed"), TaskState.COMPLETE);
     assertThat(verdict()).isEqualTo(Rollout.CONVERGED);
     assertThat(world.running("shop_web")).extracting(this::image).containsOnly("web:2");
   }

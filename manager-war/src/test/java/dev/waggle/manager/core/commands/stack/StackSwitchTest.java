@@ -444,9 +444,22 @@ class StackSwitchTest {
   }
 
   @Test
+  void a_start_also_starts_a_dependency_that_was_scaled_to_0() {
+    shop.rollOut(PAIR);
+    world.scale(DB, 0);
+    type(STOP);
+    type(START, WEB);
+    shop.converge();
+    assertThat(world.running(DB)).hasSize(1);
+  }
+
+  @Test
   void a_start_that_would_wait_for_ever_is_refused() {
     shop.rollOut(PAIR);
     world.scale(DB, 0);
+    world.change(draft -> draft.state().revisionsOf("shop").forEach(draft::remove));
+    world.force(DB); // now nothing tells how many it had
+
     type(STOP);
     assertThatThrownBy(() -> type(START)).hasMessageContaining("shop_db, which was scaled to 0");
   }

@@ -67,7 +67,7 @@ class StoppedWriterTest {
     operatorScales(0);
     type(StackSwitch.START);
 
-    assertThat(world.running(DB)).isEmpty();
+    assertThat(world.running(DB)).hasSize(1);
     assertThatThrownBy(() -> operatorScales(3)).hasMessageContaining("second writer");
   }
 }

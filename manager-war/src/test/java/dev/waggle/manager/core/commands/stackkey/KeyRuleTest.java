@@ -94,6 +94,17 @@ class KeyRuleTest {
   }
 
   @Test
+  void a_job_starts_no_database_that_was_scaled_to_0() {
+    shop.converge();
+    shop.attended = false;
+    shop.world.scale("shop_db", 0);
+    assertThat(key.deploy(FILE.replace("app:1", "app:2"))).isEmpty();
+    assertThat(key.deploy(FILE.replace("db:1", "db:2"))).isEmpty();
+    shop.world.pass(30);
+    assertThat(shop.world.running("shop_db")).isEmpty();
+  }
+
+  @Test
   void a_key_changes_what_runs_and_rolls_it_back() {
     shop.converge();
     shop.files.put("key.txt", "second");

@@ -62,7 +62,8 @@ class StackValuesPropertyTest extends Team {
   private String workerPay = "live-1";
 
   static LongStream seeds() {
-    return SeedShare.current().of(1, 24);
+    // With 123 a failed release goes back to a service that --only had left out.
+    return LongStream.concat(SeedShare.current().of(1, 24), LongStream.of(123));
   }
 
   @AfterAll

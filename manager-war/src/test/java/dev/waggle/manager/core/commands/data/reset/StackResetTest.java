@@ -153,9 +153,9 @@ class StackResetTest extends MovedProject {
     reset("shop_data");
 
     assertThatThrownBy(() -> deploy(DB, WEB)).hasMessageContaining("--use-data shop_data");
+    type(StackSwitch.START);
+    assertThat(nodesOf("web")).as("a start must name it").isEmpty();
     type(StackSwitch.START, "shop_web");
-    assertThat(nodesOf("web")).as("it has the count from before the reset").isEmpty();
-    deploy(DB, WEB);
     assertThat(nodesOf("web")).hasSize(1);
   }
 
