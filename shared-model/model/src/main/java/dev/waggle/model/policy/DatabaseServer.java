@@ -36,11 +36,16 @@ public final class DatabaseServer {
    * Returns the mount of a server's files, if tasks of all slots on one node would get the same.
    */
   public static Optional<Mount> files(TaskSpec task) {
+    return mounts(task).stream().filter(DatabaseServer::isCommon).findFirst();
+  }
+
+  /** Returns the mounts that have a server's files. */
+  public static List<Mount> mounts(TaskSpec task) {
     ContainerSpec container = task.containerOrEmpty();
     return container.mountsOrEmpty().stream()
-        .filter(mount -> mount.isWritable() && isCommon(mount))
+        .filter(Mount::isWritable)
         .filter(mount -> isDirectory(container, LocalData.normalized(mount.target().orElse(""))))
-        .findFirst();
+        .toList();
   }
 
   /**

@@ -72,6 +72,14 @@ public record ContainerSpec(
     return image.orElse("");
   }
 
+  /** The value of a variable. The last one counts, as in the engine. */
+  public Optional<String> variable(String name) {
+    return env.orElse(List.of()).reversed().stream()
+        .filter(entry -> entry.startsWith(name + "="))
+        .map(entry -> entry.substring(name.length() + 1))
+        .findFirst();
+  }
+
   public List<SecretReference> secretsOrEmpty() {
     return secrets.orElse(List.of());
   }

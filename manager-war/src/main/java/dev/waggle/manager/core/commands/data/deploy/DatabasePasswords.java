@@ -78,16 +78,10 @@ record DatabasePasswords(Stack before, Stack after, DataScan dataScan) {
   }
 
   private static Optional<String> password(Stack stack, ContainerSpec container, String name) {
-    return variable(container, name)
-        .or(() -> variable(container, name + "_FILE").flatMap(path -> read(stack, container, path)))
+    return container
+        .variable(name)
+        .or(() -> container.variable(name + "_FILE").flatMap(path -> read(stack, container, path)))
         .map(String::stripTrailing);
-  }
-
-  private static Optional<String> variable(ContainerSpec container, String name) {
-    return container.env().orElse(List.of()).stream()
-        .filter(entry -> entry.startsWith(name + "="))
-        .map(entry -> entry.substring(name.length() + 1))
-        .findFirst();
   }
 
   private static Optional<String> read(Stack stack, ContainerSpec container, String path) {

@@ -1,0 +1,71 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.Mount;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A job of the recipe {@code backup}. It is known by its spec, so a project's own copy counts, too.
+ *
+ * @param server the name by which it calls its database; empty for files
+ * @param files the mount that it saves; empty for a database
+ * @param hosts the restic hosts of its snapshots: its own, then those of the jobs that it replaces
+ */
+public record BackupJob(
+    Kind kind, Optional<String> server, Optional<Mount> files, List<String> hosts) {
+
+  /** The Compose key that adds such a job. */
+  public static final String KEY = "x-waggle-backup";
+
+  /** The variable with the names of the jobs that this one replaces, separated by spaces. */
+  public static final String FORMERLY = "BACKUP_FORMERLY";
+
+  public static final String TARGET = "/data";
+
+  private static final int MAX_HOST = 50;
+
+  /** The values of {@code BACKUP_KIND}. MariaDB has that of MySQL. */
+  public enum Kind {
+    FILES,
+    POSTGRES,
+    MYSQL
+  }
+
+  /** Returns the job that the spec describes. A one-off run of a job is none. */
+  public static Optional<BackupJob> of(ServiceSpec spec) {
+    if (!spec.isJob() || OneOff.is(spec.labelsOrEmpty())) {
+      return Optional.empty();
+    }
+    ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
+    List<String> hosts =
+        Stream.concat(
+                Stream.of(spec.nameOrEmpty()),
+                container.variable(FORMERLY).stream().flatMap(all -> Stream.of(all.split(" "))))
+            .filter(name -> !name.isEmpty())
+            .map(name -> name.substring(0, Math.min(name.length(), MAX_HOST)))
+            .distinct()
+            .toList();
+    return switch (container.variable("BACKUP_KIND").orElse("")) {
+      case "postgres" -> Optional.of(database(Kind.POSTGRES, container.variable("PGHOST"), hosts));
+      case "mysql" -> Optional.of(database(Kind.MYSQL, container.variable("MYSQL_HOST"), hosts));
+      case "files" ->
+          container.mountsOrEmpty().stream()
+              .filter(mount -> LocalData.normalized(mount.target().orElse("")).equals(TARGET))
+              .findFirst()
+              .map(mount -> new BackupJob(Kind.FILES, Optional.empty(), Optional.of(mount), hosts));
+      default -> Optional.empty();
+    };
+  }
+
+  private static BackupJob database(Kind kind, Optional<String> host, List<String> hosts) {
+    String server = host.filter(name -> !name.isEmpty()).orElse("db");
+    return new BackupJob(kind, Optional.of(server), Optional.empty(), hosts);
+  }
+
+  public boolean isDatabase() {
+    return kind != Kind.FILES;
+  }
+}
