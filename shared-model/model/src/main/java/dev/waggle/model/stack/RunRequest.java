@@ -12,6 +12,8 @@ import java.util.Optional;
  * @param size the terminal's rows and columns, such as {@code 24 80}
  * @param detach whether the run goes on without its client once it has started
  * @param keep whether a detached run stays for a while after its end, for its logs
+ * @param withoutData whether it mounts nothing that is writable or pinned, and so needs no certain
+ *     node
  */
 @RecordBuilder
 public record RunRequest(
@@ -25,7 +27,8 @@ public record RunRequest(
     boolean tty,
     Optional<String> size,
     boolean detach,
-    boolean keep)
+    boolean keep,
+    Optional<Boolean> withoutData)
     implements RunRequestBuilder.With {
   public RunRequest {
     command = Copies.of(command);

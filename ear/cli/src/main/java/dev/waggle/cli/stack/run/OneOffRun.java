@@ -67,7 +67,10 @@ final class OneOffRun {
     name = "%.50s-run-%.8s".formatted(request.service(), UUID.randomUUID());
   }
 
-  int run() {
+  /**
+   * @param streams those of the command
+   */
+  int run(Terminal streams) {
     Thread onSignal =
         new Thread(() -> {
           interrupted = true;
@@ -79,7 +82,7 @@ final class OneOffRun {
       create();
       Task ready = await(TaskState.READY);
       if (!request.detach()) {
-        return runAttached(ready);
+        return runAttached(ready, streams);
       }
       start(ready);
       terminal.print(name);
@@ -124,11 +127,11 @@ final class OneOffRun {
     await(TaskState.RUNNING);
   }
 
-  private int runAttached(Task ready) {
+  private int runAttached(Task ready, Terminal streams) {
     String container = "/containers/" + ready.fullName(name);
     awaitContainer(container);
     try (Duplex connection = api.connection().open()) {
-      Attachment attachment = new Attachment(connection, terminal, request);
+      Attachment attachment = new Attachment(connection, streams, request);
       CompletableFuture<Optional<Failure>> output = attachment.start(container);
       if (request.tty()) {
         tty.makeRaw();

@@ -54,8 +54,9 @@ public final class RunCommand extends ContainerCommand {
             hasTty,
             hasTty ? Optional.of(Tty.size()) : Optional.empty(),
             detach,
-            !remove);
-    return new OneOffRun(request, chosen, api, call.terminal(), polling).run();
+            !remove,
+            Optional.empty());
+    return new OneOffRun(request, chosen, api, call.terminal(), polling).run(call.terminal());
   }
 
   /** One empty word tells the engine to drop the image's entrypoint. */

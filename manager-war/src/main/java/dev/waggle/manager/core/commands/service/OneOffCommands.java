@@ -10,6 +10,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.data.DataClaims;
+import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.TaskTransitions;
@@ -19,11 +20,15 @@ import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Actor;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataQuery;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -44,7 +49,27 @@ public final class OneOffCommands {
         (draft, context) ->
             References.service(draft.state(), request.service())
                 .then(service -> Verdict.accepted(TaskFactory.started(service)))
+                .then(service ->
+                    Verdict.accepted(
+                        request.withoutData().orElse(false)
+                            ? withoutData(draft.state(), service)
+                            : service))
                 .then(service -> createFrom(service, name, request, inventory, draft, context)));
+  }
+
+  private static Service withoutData(ClusterState state, Service service) {
+    List<LocalData> pinned = VolumePins.of(state).pinnedData(service, 1);
+    TaskSpec task = service.spec().taskTemplateOrEmpty();
+    List<Mount> kept =
+        task.containerOrEmpty().mountsOrEmpty().stream()
+            .filter(mount ->
+                !mount.isWritable()
+                    && LocalData.of(service.name(), mount, 1).filter(pinned::contains).isEmpty())
+            .toList();
+    return service.withSpec(
+        service
+            .spec()
+            .withTaskTemplate(task.withContainerSpec(task.containerOrEmpty().withMounts(kept))));
   }
 
   /** A stopped service has no task that shows where its unpinned data is. */

@@ -16,6 +16,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.stack.RunRequest;
@@ -77,6 +78,14 @@ class OneOffTest {
     world.pass(20);
     assertThat(world.starts()).hasSize(2);
     assertThat(world.node("n1").spec()).isEqualTo(pinned.spec());
+  }
+
+  @Test
+  void without_its_data_it_runs_while_that_is_on_a_lost_node() {
+    world.set("n1", NodeState.DOWN);
+    run(DUMP.withWithoutData(Optional.of(true)));
+    assertThat(world.nodesOf("once")).hasSize(1).doesNotContain("n1");
+    assertThat(EngineJson.api().toJson(world.stored("once").spec())).doesNotContain("data-");
   }
 
   @Test

@@ -1,0 +1,114 @@
+package dev.waggle.cli.stack.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.stack.api.Polling;
+import dev.waggle.cli.stack.api.StackApi;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.stack.RunRequest;
+import dev.waggle.model.stack.RunRequestBuilder;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Runs commands of deployed backup jobs. It uses only what the jobs of 0.6 have, too, and decides
+ * by exit status and JSON.
+ */
+public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
+  private static final String INCOMPLETE = "incomplete";
+
+  /** A row of restic's list. */
+  public record Snapshot(
+      String id, String time, Optional<List<String>> tags, Optional<String> original) {
+    public Instant takenAt() {
+      return OffsetDateTime.parse(time).toInstant();
+    }
+
+    private boolean isIncomplete() {
+      return tags.orElse(List.of()).contains(INCOMPLETE);
+    }
+  }
+
+  /** A run of the service with these arguments, and without input. */
+  public static RunRequest request(String service, String... command) {
+    return RunRequestBuilder.builder()
+        .service(service)
+        .command(List.of(command))
+        .entrypoint(List.of())
+        .env(List.of())
+        .build();
+  }
+
+  /** Shows the run's output, and returns its exit status. */
+  public int run(RunRequest request) {
+    return run(request, terminal);
+  }
+
+  /**
+   * Returns the newest complete snapshot, if there is one. Fails if the list cannot be read.
+   *
+   * @param hosts the names under which restic has the job's snapshots
+   */
+  public Optional<Snapshot> newest(String job, List<String> hosts) {
+    Stream<String> filter = hosts.stream().flatMap(host -> Stream.of("--host", host));
+    String json =
+        restic(job, Stream.concat(Stream.of("snapshots", "--json"), filter), "list its snapshots");
+    List<Snapshot> all = EngineJson.api().listFromJson(json.getBytes(UTF_8), Snapshot.class);
+    // An append-only repository keeps the original of a marked snapshot.
+    List<String> marked =
+        all.stream()
+            .filter(Snapshot::isIncomplete)
+            .flatMap(one -> one.original().stream())
+            .toList();
+    return all.stream()
+        .filter(one -> !one.isIncomplete() && !marked.contains(one.id()))
+        .max(Comparator.comparing(Snapshot::takenAt));
+  }
+
+  /** Reads the whole snapshot, and fails unless all of it has its checksums. */
+  public void requireReadable(String job, String snapshot) {
+    restic(
+        job,
+        Stream.of("dump", "--target", "/dev/null", snapshot, "/"),
+        "read the snapshot %.8s".formatted(snapshot));
+  }
+
+  /** Only reads the repository. It needs no data, so it also runs while that is on a lost node. */
+  private String restic(String job, Stream<String> words, String purpose) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    int status =
+        run(
+            request(job)
+                .withCommand(Stream.concat(Stream.of("restic", "--no-lock"), words).toList())
+                .withWithoutData(Optional.of(true)),
+            new Terminal(
+                InputStream.nullInputStream(),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8),
+                false,
+                false));
+    // restic leaves a damaged snapshot out of its list, with only a warning.
+    if (status != 0 || (out.size() > 0 && err.size() > 0)) {
+      err.toString(UTF_8).lines().forEach(terminal::printProgress);
+      throw new Failure(
+          "%s cannot %s: check the repository's server, and the job's secret backup"
+              .formatted(job, purpose));
+    }
+    return out.toString(UTF_8);
+  }
+
+  private int run(RunRequest request, Terminal streams) {
+    RunSource.Chosen deployed = new RunSource.Chosen("", request.service(), Optional.empty());
+    return new OneOffRun(request, deployed, api, terminal, polling).run(streams);
+  }
+}
