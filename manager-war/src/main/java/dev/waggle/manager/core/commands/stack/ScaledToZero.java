@@ -4,15 +4,14 @@ import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.rules.write.Cause;
-import dev.waggle.manager.core.rules.write.PolicyRules;
 import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
-import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Turns a person's scale to 0 into a stop, so that deploys and starts need no second rule. The stop
@@ -24,16 +23,10 @@ record ScaledToZero(Draft draft, DecisionContext context, Stack stack) {
     boolean undoesDrift =
         options.failed().isEmpty()
             && wanted.target().filter(one -> one.number() == stack.newestNumber()).isPresent();
-    Set<String> spared = new HashSet<>();
-    for (ServiceSpec spec : wanted.services()) {
-      long count = stack.service(spec.nameOrEmpty()).map(this::countBefore).orElse(0L);
-      boolean filesChangeCount =
-          wanted.target().isEmpty() && PolicyRules.keepReplicas(spec, count).replicas() != count;
-      if (options.startsStopped() || undoesDrift || filesChangeCount) {
-        spared.add(spec.nameOrEmpty());
-      }
-    }
-    return stopAllBut(spared);
+    return stopAllBut(
+        options.startsStopped() || undoesDrift
+            ? wanted.services().stream().map(ServiceSpec::nameOrEmpty).collect(Collectors.toSet())
+            : Set.of());
   }
 
   Stack stopAllBut(Set<String> spared) {

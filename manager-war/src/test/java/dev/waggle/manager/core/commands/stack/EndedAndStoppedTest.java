@@ -258,11 +258,12 @@ class EndedAndStoppedTest {
   }
 
   @Test
-  void other_replicas_in_the_file_end_a_scale_to_0() {
+  void other_replicas_in_the_file_end_no_scale_to_0() {
     shop.rollOut(web(""));
     world.scale(WEB, 0);
-    shop.rollOut(web("deploy: {replicas: 2}"));
-    assertThat(world.running(WEB)).hasSize(2);
+    shop.deploy(web("deploy: {replicas: 2}"));
+    passes();
+    assertThat(world.running(WEB)).isEmpty();
   }
 
   @ParameterizedTest
