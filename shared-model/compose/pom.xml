@@ -28,4 +28,19 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <!-- The recipes that a project names as waggle:NAME. -->
+      <resource>
+        <directory>../../examples</directory>
+        <targetPath>dev/waggle/compose/recipes</targetPath>
+        <includes>
+          <include>address/*</include>
+          <include>backup/*</include>
+          <include>postgres/*</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +42,9 @@ class ScriptBuildTest {
     Files.createFile(project.resolve("ear/launcher/pom.xml"));
     Files.createDirectories(project.resolve("shared-model/model/src/main"));
     Files.createFile(project.resolve("shared-model/model/pom.xml"));
+    for (String recipe : List.of("address", "backup", "postgres")) {
+      Files.createDirectories(project.resolve("examples/" + recipe));
+    }
     executable("mvnw", BUILD);
     executable("jdk/bin/java", "");
     executable("jdk/bin/javac", "");
@@ -67,6 +71,14 @@ class ScriptBuildTest {
     Files.writeString(project.resolve("ear/launcher/pom.xml"), "edited");
     node();
     assertThat(builds()).isEqualTo(3);
+  }
+
+  @Test
+  void an_edit_of_a_recipe_is_built() throws Exception {
+    node();
+    Files.writeString(project.resolve("examples/postgres/member.sh"), "");
+    node();
+    assertThat(builds()).isEqualTo(2);
   }
 
   @Test

@@ -127,7 +127,8 @@ public final class ComposeLoader {
         result.supplies(),
         loader
             .keptSource(recording.files, recording.variables, result.supplies())
-            .withNames(Optional.of(result.names())),
+            .withNames(Optional.of(result.names()))
+            .withRecipes(List.copyOf(recording.recipes.values())),
         result.places(),
         result.mountedConfigs(),
         result.binds(),

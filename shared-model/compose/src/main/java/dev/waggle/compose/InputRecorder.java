@@ -7,14 +7,17 @@ import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
+import dev.waggle.model.stack.Recipe;
 import dev.waggle.model.values.Environments;
 import dev.waggle.model.values.FileRole;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Reads each input once, within a request's limits, and records them and the missing ones. */
 final class InputRecorder implements Inputs {
@@ -25,6 +28,7 @@ final class InputRecorder implements Inputs {
 
   final Map<String, Payload> files = new TreeMap<>();
   final Map<String, String> variables = new TreeMap<>();
+  final Map<String, Recipe> recipes = new TreeMap<>();
   private final Set<String> values = new HashSet<>();
   final Set<Input> missing = new LinkedHashSet<>();
 
@@ -131,6 +135,9 @@ final class InputRecorder implements Inputs {
     if (path.equals("/dev/null")) {
       return new Sources.Content(Payload.of(new byte[0]));
     }
+    if (Recipe.isPath(path)) {
+      return Sources.Entry.of(Optional.of(recipeFile(at, path)), maxBytes);
+    }
     Optional<Payload> cached = Optional.ofNullable(files.get(path));
     // As a value, a file may differ from the one that was sent.
     if (cached.isPresent() && (role == FileRole.PLAIN || values.contains(path))) {
@@ -153,6 +160,24 @@ final class InputRecorder implements Inputs {
       }
     }
     return entry;
+  }
+
+  private Payload recipeFile(Node at, String path) {
+    String[] parts = path.substring(Recipe.PREFIX.length()).split("/", 2);
+    if (!BundledRecipes.NAMES.contains(parts[0])) {
+      throw new LoadException(
+          at,
+          "Waggle has no such recipe; name one of "
+              + BundledRecipes.NAMES.stream()
+                  .map(Recipe.PREFIX::concat)
+                  .collect(Collectors.joining(", ")));
+    }
+    Map<String, Payload> all = recipes.computeIfAbsent(parts[0], sources::recipe).files();
+    if (parts.length < 2 || !all.containsKey(parts[1])) {
+      throw new LoadException(
+          at, "the recipe has no such file; name one of " + String.join(", ", all.keySet()));
+    }
+    return Objects.requireNonNull(all.get(parts[1]));
   }
 
   private void addMissing(Input.Kind kind, String name) {

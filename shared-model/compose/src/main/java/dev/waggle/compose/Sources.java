@@ -1,7 +1,9 @@
 package dev.waggle.compose;
 
 import dev.waggle.compose.convert.BuiltImages;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Recipe;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.values.FileRole;
 import java.util.List;
@@ -35,6 +37,11 @@ public interface Sources {
   /** Reads an env file or a secret's file, which is a value of the stack. */
   default Entry readValue(String path, int maxBytes, FileRole role) {
     return read(path, maxBytes);
+  }
+
+  /** Returns the recipe for one of {@link BundledRecipes#NAMES}. */
+  default Recipe recipe(String name) {
+    return BundledRecipes.read(name, Release.CURRENT.text());
   }
 
   /** The name that {@code --env} gave, or nothing. */

@@ -1,6 +1,6 @@
 package dev.waggle.node;
 
-/** Waggle's own version, from the POM. It is for display: nodes compare formats, never this. */
+/** Waggle's own version, from the POM. It is shown, and orders recipes. Nodes compare formats. */
 public final class WaggleVersion {
   public static final String TEXT = ResourceText.read(WaggleVersion.class, "version").strip();
 

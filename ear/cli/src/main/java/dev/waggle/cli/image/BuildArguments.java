@@ -45,13 +45,13 @@ final class BuildArguments {
   private final String instructions;
   private final String service;
   private final Caller caller;
-  private final Path project;
+  private final BuildFiles files;
 
   /** Fails if a file or a variable is missing. */
-  BuildArguments(String service, Build build, Caller caller, Path project) {
+  BuildArguments(String service, Build build, Caller caller, BuildFiles files) {
     this.service = service;
     this.caller = caller;
-    this.project = project;
+    this.files = files;
     words = new ArrayList<>(build.options());
     context = context(build.context());
     String text = build.inline();
@@ -165,12 +165,10 @@ final class BuildArguments {
 
   private String existing(String what, String written) {
     Path path =
-        project
-            .resolve(
-                written.startsWith("~")
-                    ? caller.setting("HOME").orElse("~") + written.substring(1)
-                    : written)
-            .normalize();
+        files.resolve(
+            written.startsWith("~")
+                ? caller.setting("HOME").orElse("~") + written.substring(1)
+                : written);
     if (!Files.exists(path)) {
       throw new Failure(
           "cannot build %s: its %s %s is missing. Add it, or correct the path"

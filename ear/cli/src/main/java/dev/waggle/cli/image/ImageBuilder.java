@@ -96,6 +96,17 @@ public final class ImageBuilder implements AutoCloseable {
       Path project,
       Optional<String> where,
       BuildLeaks leaks) {
+    try (BuildFiles files = new BuildFiles(project, stack.kept().recipesOrEmpty())) {
+      return build(stack, services, files, where, leaks);
+    }
+  }
+
+  private Map<String, String> build(
+      LoadedStack stack,
+      Set<String> services,
+      BuildFiles files,
+      Optional<String> where,
+      BuildLeaks leaks) {
     Map<Build, Step> steps = new LinkedHashMap<>();
     Map<String, Build> builds = new LinkedHashMap<>(stack.builds());
     builds.keySet().retainAll(services);
@@ -106,7 +117,7 @@ public final class ImageBuilder implements AutoCloseable {
                 _ ->
                     new Step(
                         build,
-                        new BuildArguments(service, build, call.caller(), project),
+                        new BuildArguments(service, build, call.caller(), files),
                         new ArrayList<>()))
             .services()
             .add(service));

@@ -23,6 +23,7 @@ import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackDefaults;
+import dev.waggle.model.stack.StackRecipes;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.values.Assignment;
 import java.util.ArrayList;
@@ -63,6 +64,9 @@ public final class PlanOptions extends ComposeOptions {
   @Option(names = "--no-prune")
   boolean noPrune;
 
+  @Option(names = "--update-recipes")
+  boolean updateRecipes;
+
   @Option(names = "--allow-older")
   boolean allowOlder;
 
@@ -92,6 +96,9 @@ public final class PlanOptions extends ComposeOptions {
         "--images-from gives the images: leave out --build and --from-registry");
     Failure.require(!(prune && noPrune), "use only one of --prune and --no-prune");
     builds.noBuild |= imagesFrom.isPresent();
+    Failure.require(
+        !(updateRecipes && builds.noBuild),
+        "--update-recipes needs a build: leave out --no-build and --images-from");
     return new Project(this, call.caller(), call.terminal().in());
   }
 
@@ -111,6 +118,11 @@ public final class PlanOptions extends ComposeOptions {
       keep(project, defaults, chosen, keep || !orders.isEmpty() || imagesFrom.isPresent());
     }
     project.refuseUnaskedOverride();
+    // A recipe's files belong to its image, and the stack has one recipe for all services.
+    project.recipes.compareWith(
+        defaults.recipes().orElse(StackRecipes.NONE),
+        updateRecipes || (!builds.noBuild && only.lists.isEmpty() && serviceToRun.isEmpty()),
+        updateRecipes);
     project.alsoBuild(service ->
         builds.isBuilt(service, stack, api, serviceToRun.isEmpty() ? terminal::printErr : _ -> {}));
     if (rules.isPresent() && defaults.kept().isPresent()) {
@@ -143,7 +155,9 @@ public final class PlanOptions extends ComposeOptions {
     // A leader of 0.6 knows neither the newer fields, nor the defaults that they turn off.
     boolean isCurrent = defaults.kept().isPresent();
     DeployRequest request =
-        DeployRequest.of(project.usedSources())
+        project
+            .recipes
+            .addTo(DeployRequest.of(project.usedSources()), isCurrent)
             .withDialect(Optional.of(chosen))
             .withDirectories(directories(project, loaded))
             .withRules(rules.map(Integer::valueOf))

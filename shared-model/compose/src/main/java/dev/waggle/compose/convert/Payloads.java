@@ -12,6 +12,7 @@ import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.PayloadOrigin;
+import dev.waggle.model.stack.Recipe;
 import dev.waggle.model.validation.SpecValidator;
 import dev.waggle.model.validation.Violation;
 import java.text.Normalizer;
@@ -153,7 +154,10 @@ final class Payloads {
     Project.Reader reader = stack.project.reader();
     Optional<String> text = Optional.of(origin.raw());
     if (origin.name().equals("file")) {
-      supplies.add(new PayloadOrigin(new Input(Input.Kind.FILE, origin.text()), secret, name));
+      // A revision has a recipe's files, and no checkout lacks them.
+      if (!Recipe.isPath(origin.text())) {
+        supplies.add(new PayloadOrigin(new Input(Input.Kind.FILE, origin.text()), secret, name));
+      }
       return reader.file(
           origin, secret ? SpecValidator.SECRET_LIMIT - 1 : MAX_CONFIG_BYTES, secret);
     } else if (origin.name().equals("environment")) {

@@ -6,6 +6,7 @@ import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.ProjectPaths;
+import dev.waggle.model.stack.Recipe;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -100,7 +101,7 @@ final class Assembly {
     Scope inner = new Scope(context, directory.orElse("."), scope.variables().child());
     List<Node> envFiles = Forms.items(item, "env_file");
     envFiles.forEach(file -> inner.variables().read(file, scope.localPath(file), Need.REQUIRED));
-    if (envFiles.isEmpty()) {
+    if (envFiles.isEmpty() && !Recipe.isPath(inner.directory())) {
       inner.variables().read(item, context.path(item, inner.directory(), ".env"), Need.OPTIONAL);
     }
     return merge(documents, inner, Dialect.COMPOSE);

@@ -3,6 +3,7 @@ package dev.waggle.compose.project;
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.stack.ProjectPaths;
+import dev.waggle.model.stack.Recipe;
 import dev.waggle.model.values.ValueUse;
 import java.util.List;
 import java.util.Optional;
@@ -46,10 +47,13 @@ record Scope(LoadContext context, String directory, Variables variables) {
     return document;
   }
 
-  /** Resolves the path of an included or extended file. Rejects URLs. */
+  /** Resolves the path of an included or extended file, or the name of a recipe. Rejects URLs. */
   String localPath(Node path) {
     if (URL.matcher(Forms.text(path)).lookingAt()) {
       throw new LoadException(path, "a URL is not loaded; download the file and name its path");
+    }
+    if (Recipe.isPath(path.text())) {
+      return path.text().contains("/") ? path.text() : path.text() + "/compose.yaml";
     }
     return resolve(path, path.text());
   }

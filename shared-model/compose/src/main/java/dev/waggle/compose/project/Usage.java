@@ -4,6 +4,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.PayloadOrigin;
+import dev.waggle.model.stack.Recipe;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.values.ValueUse;
 import java.nio.charset.StandardCharsets;
@@ -114,8 +115,9 @@ final class Usage {
         });
     return new KeptSource(
         source.withFiles(files).withVariables(variables),
-        List.copyOf(composeFiles),
+        composeFiles.stream().filter(path -> !Recipe.isPath(path)).toList(),
         supplies.stream().filter(supply -> isRestorable(supply.input(), secretOnly)).toList(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());

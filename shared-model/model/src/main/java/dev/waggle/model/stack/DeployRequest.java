@@ -28,6 +28,8 @@ import java.util.Optional;
  * @param noPrune spares the services that have left the files
  * @param head the commit that the files come from
  * @param startStopped whether a person confirms the plan, which then starts what was stopped
+ * @param recipes the client's own of those that the files use. Without one the deployed stays
+ * @param updateRecipes the consent to a recipe that may restart a database
  */
 @RecordBuilder
 public record DeployRequest(
@@ -55,7 +57,9 @@ public record DeployRequest(
     Optional<Boolean> shareSecrets,
     Optional<Boolean> noPrune,
     Optional<GitHead> head,
-    Optional<Boolean> startStopped)
+    Optional<Boolean> startStopped,
+    Optional<List<Recipe>> recipes,
+    Optional<Boolean> updateRecipes)
     implements DeployRequestBuilder.With {
   /**
    * When a tag gets its newest digest. By default always, unless its {@code pull_policy} forbids
@@ -84,6 +88,8 @@ public record DeployRequest(
         Optional.empty(),
         Optional.empty(),
         "",
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

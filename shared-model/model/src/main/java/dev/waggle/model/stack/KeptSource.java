@@ -18,6 +18,7 @@ import java.util.TreeMap;
  *     Empty from older versions
  * @param setByKey the inputs whose values a stack's key had chosen
  * @param commit the one that the files come from, or were edited from
+ * @param recipes those that the files use
  */
 public record KeptSource(
     StackSource source,
@@ -25,7 +26,8 @@ public record KeptSource(
     List<PayloadOrigin> supplies,
     Optional<Map<String, List<String>>> names,
     Optional<List<Input>> setByKey,
-    Optional<GitHead.Commit> commit) {
+    Optional<GitHead.Commit> commit,
+    Optional<List<Recipe>> recipes) {
   public static final KeptSource NONE =
       new KeptSource(
           new StackSource(List.of(), List.of(), List.of(), Optional.empty(), Map.of(), Map.of()),
@@ -33,9 +35,11 @@ public record KeptSource(
           List.of(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
 
   public KeptSource {
+    recipes = recipes.filter(all -> !all.isEmpty()).map(List::copyOf);
     composeFiles = List.copyOf(composeFiles);
     supplies = List.copyOf(supplies);
     names = names.map(Copies::ofLists);
@@ -60,18 +64,27 @@ public record KeptSource(
   }
 
   public KeptSource withNames(Optional<Map<String, List<String>>> others) {
-    return new KeptSource(source, composeFiles, supplies, others, setByKey, commit);
+    return new KeptSource(source, composeFiles, supplies, others, setByKey, commit, recipes);
   }
 
   public KeptSource withSource(StackSource other) {
-    return new KeptSource(other, composeFiles, supplies, names, setByKey, commit);
+    return new KeptSource(other, composeFiles, supplies, names, setByKey, commit, recipes);
   }
 
   public KeptSource withSetByKey(Optional<List<Input>> inputs) {
-    return new KeptSource(source, composeFiles, supplies, names, inputs, commit);
+    return new KeptSource(source, composeFiles, supplies, names, inputs, commit, recipes);
   }
 
   public KeptSource withCommit(Optional<GitHead.Commit> other) {
-    return new KeptSource(source, composeFiles, supplies, names, setByKey, other);
+    return new KeptSource(source, composeFiles, supplies, names, setByKey, other, recipes);
+  }
+
+  public KeptSource withRecipes(List<Recipe> others) {
+    return new KeptSource(
+        source, composeFiles, supplies, names, setByKey, commit, Optional.of(others));
+  }
+
+  public List<Recipe> recipesOrEmpty() {
+    return recipes.orElse(List.of());
   }
 }

@@ -13,6 +13,7 @@ import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptNames;
 import dev.waggle.model.stack.ProjectPaths;
+import dev.waggle.model.stack.Recipe;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.validation.SpecValidator;
 import dev.waggle.model.values.Checkout;
@@ -66,6 +67,7 @@ public final class Project implements Sources {
   private Optional<OverrideFile> unchosen = Optional.empty();
 
   public final CheckoutRecords records;
+  public final ProjectRecipes recipes = new ProjectRecipes();
   public final Environment environment;
 
   public Project(ComposeOptions options, Caller caller, InputStream in) {
@@ -347,6 +349,11 @@ public final class Project implements Sources {
       files.put(path, content.bytes());
     }
     return entry;
+  }
+
+  @Override
+  public Recipe recipe(String name) {
+    return recipes.choose(name);
   }
 
   public StackSource withAllProfiles() {

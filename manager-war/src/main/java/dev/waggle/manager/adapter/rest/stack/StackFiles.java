@@ -128,6 +128,7 @@ public record StackFiles(
       merge.choose();
     }
     Dialect dialect = request.dialect().orElseGet(stack::dialect);
+    RequestRecipes recipes = new RequestRecipes(stack, request, isKey);
 
     LoadedStack loaded =
         ComposeLoader.load(
@@ -138,12 +139,14 @@ public record StackFiles(
                 merge::plainFile,
                 merge::valueFile,
                 merge::variable,
+                recipes::choose,
                 builtImages(stack, request),
                 environment),
             stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of());
     MergedValues values = merge.finish(loaded.uses(), loaded.supplies());
     List<Note> notes = new ArrayList<>(values.notes());
     notes.addAll(loaded.notes());
+    notes.addAll(recipes.notes);
     if (isKey) {
       new KeyValues(stack, values.uses()).checkRequest(values);
     } else if (storesChoice) {

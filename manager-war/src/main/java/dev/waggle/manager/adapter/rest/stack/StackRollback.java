@@ -184,6 +184,10 @@ public final class StackRollback {
     Map<String, Payload> old = new TreeMap<>(origin.source().orElseThrow().composeTexts());
     List.of(texts, old).forEach(files -> files.remove(StackSource.ONLY_FILE));
     return texts.equals(old)
+        && newest
+            .source()
+            .flatMap(KeptSource::recipes)
+            .equals(origin.source().flatMap(KeptSource::recipes))
         && target.content().services().stream()
             .allMatch(spec ->
                 newest.specOf(spec.nameOrEmpty()).stream()

@@ -256,7 +256,10 @@ public class StacksResource {
   public StackDefaults defaults(@PathParam("stack") String name) {
     Stack stack = named(name);
     return new StackDefaults(
-        stack.dialect(), StackMemory.DATA_STAYS, Optional.of(KeptInputs.names(stack)));
+        stack.dialect(),
+        StackMemory.DATA_STAYS,
+        Optional.of(KeptInputs.names(stack)),
+        Optional.of(RequestRecipes.of(stack, writes.isKey())));
   }
 
   @GET

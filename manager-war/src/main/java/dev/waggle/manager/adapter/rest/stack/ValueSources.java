@@ -12,6 +12,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.Recipe;
 import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.values.FileRole;
@@ -30,6 +31,7 @@ record ValueSources(
     Function<String, Optional<Payload>> plain,
     BiFunction<String, FileRole, Optional<Payload>> values,
     Function<String, Optional<String>> variables,
+    Function<String, Recipe> recipes,
     BuiltImages images,
     String environment)
     implements Sources {
@@ -46,6 +48,11 @@ record ValueSources(
   @Override
   public Optional<String> variable(String name) {
     return variables.apply(name);
+  }
+
+  @Override
+  public Recipe recipe(String name) {
+    return recipes.apply(name);
   }
 
   /** Loads a revision's Compose files with these values, and with the images that it had built. */
@@ -96,6 +103,7 @@ record ValueSources(
         plain,
         (path, _) -> sheet.file(path).or(() -> plain.apply(path)),
         name -> sheet.get(ValueKey.shell(name)).map(StackValue::literal),
+        name -> RequestRecipes.orBundled(name, kept.recipesOrEmpty()),
         BuiltImages.onManager(Optional.empty(), revision.content().services()),
         sheet.environment());
   }

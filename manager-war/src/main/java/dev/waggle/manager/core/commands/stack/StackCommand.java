@@ -13,13 +13,17 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.UpgradeRule;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Release;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.StackValues;
+import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.StackDeployed;
@@ -187,6 +191,14 @@ public final class StackCommand implements Command<StackCommand.Done> {
           "the stack would have no service: give --profile, or remove it with \"docker stack rm\"");
     }
     next.values().ifPresent(values -> values.requireCurrent(draft.state()));
+    next.source()
+        .flatMap(KeptSource::recipes)
+        .flatMap(_ ->
+            UpgradeRule.require(
+                draft, context, "a recipe that comes with Waggle", new Release(0, 7)))
+        .ifPresent(tooEarly -> {
+          throw new RejectedException(tooEarly);
+        });
     Stack stopped = new ScaledToZero(draft, context, stored).stopFor(next, options);
     Stack before = new FirstProtection(stopped, next).apply(draft, context);
     StackWriter.Written written =
