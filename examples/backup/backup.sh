@@ -4,7 +4,7 @@
 # A restored one notes whose snapshots it follows.
 #
 # postgres.sh, mysql.sh and files.sh each define prepare, require_whole, identity, follows, choose_part, is_empty, save,
-# restore and verify.
+# restore and verify. The command `copy` is a restore with $foreign set.
 set -euo pipefail
 
 die() {
@@ -21,66 +21,9 @@ usage() {
     --replace-all             also replace the server's other databases
     --database=NAME           restore only this database
     --as=COPY                 load it under another name
+  copy ID                     replace the data with a snapshot of another stack
   accept                      back up a new database or volume without restoring the old one
   restic ARG...               run restic on the repository"
-}
-
-# The secret is not run as a script, so a password needs no quotes.
-read_secret() {
-  local line number=0 quoted="^(\"(.*)\"|'(.*)')$" value
-  while read -r line || [ -n "$line" ]; do
-    line=${line%$'\r'} number=$((number + 1))
-    [[ $line && $line != \#* ]] || continue
-    [[ $line =~ ^[A-Za-z_][A-Za-z0-9_]*= ]] || die "Write line $number of the secret backup as NAME=VALUE."
-    value=${line#*=}
-    [[ ! $value =~ $quoted ]] || value=${value:1:-1}
-    export "${line%%=*}=$value"
-  done </run/secrets/backup
-  [[ ${RESTIC_REPOSITORY:-} =~ ^(s3|rest|b2|azure|gs|swift): ]] ||
-    die "Begin RESTIC_REPOSITORY with s3:, rest:, b2:, azure:, gs: or swift:. A path would be lost with this container."
-  [ -n "${RESTIC_PASSWORD:-}" ] || die "Set RESTIC_PASSWORD in the secret backup."
-}
-
-# Only the status 10 says that there is no repository. An outage and a wrong password have others.
-has_repository() {
-  local errors status=0
-  # restic itself would try a wrong address for 15 minutes.
-  errors=$(timeout 60 restic --no-lock cat config 2>&1 >/dev/null) || status=$?
-  [[ $status == 0 || $status == 10 ]] || die "$errors
-Cannot open the repository. Check its server, and the secret backup."
-  return "$status"
-}
-
-require_repository() { has_repository || die "There is no repository at this address. The first backup creates it."; }
-
-# Runs restic, again while the repository is locked. `unlock` removes only stale locks.
-with_lock() {
-  local status
-  while :; do
-    restic unlock
-    restic "$@" && return || status=$?
-    [ "$status" = 11 ] || return "$status"
-    echo "Waiting for the lock. That of a killed job is removed after 30 minutes."
-    sleep 30
-  done
-}
-
-# Prints the snapshots that these options select as JSON, one a line, oldest first.
-snapshots() {
-  local json
-  # restic may skip a snapshot that it cannot read, with only a warning.
-  json=$(restic --no-lock snapshots --json "$@" 2>&1) || die "$json"
-  [[ $json == \[*\] ]] || die "$json"
-  echo "${json//'},{"time"'/$'\n'}"
-}
-
-# Prints a field of the newest complete snapshot, or nothing if there is none.
-newest() {
-  local json marked
-  json=$(snapshots --host "$service") || exit
-  # An append-only repository keeps the original of a marked snapshot.
-  marked=$(sed -nE 's|.*"tags":\["incomplete"\],"original":("[0-9a-f]+").*|/"id":\1/d;|p' <<<"$json")
-  sed -nE -e "$marked" -e '/"tags":\["incomplete"/d' -e "s/.*\"$1\":\[?\"([^\"]*)\".*/\1/p" <<<"$json" | tail -n 1
 }
 
 free_bytes() { if [ -w / ]; then echo $(($(stat -f -c '%a * %S' /))); else echo 0; fi; }
@@ -117,35 +60,36 @@ summarize() {
   echo "$1: tables: $tables, rows: $sum$lines"
 }
 
+# Whether the data goes on from the snapshots with the tag $1.
+continues() { grep -qxFe "$1" <<<"$(identity && follows)"; }
+
 # `save` adds to `lacking` what it could not save.
 back_up() {
-  local id known lacking=() status=0
-  has_repository || restic init
+  local id known last lacking=() status=0
   prepare
   require_whole
+  create_repository
   id=$(identity)
   known=$(newest tags)
-  [[ $1 == accept || ${known:-$id} == "$id" || $known == "$(follows)" ]] ||
+  [[ $1 == accept || -z $known ]] || continues "$known" ||
     die "No backup was taken: this is not the $what of the last one.
 To get the old data back:  $run restore
 To go on with the new:     $run accept"
   # The application can write the identity of its volume, or link it to a file of this container.
   [[ $id =~ ^[0-9a-f]+(-[0-9a-f]+)+$ ]] || die "The identity of the $what is damaged. In a volume, delete .backup/id."
+  last=$(snapshots "${hosts[@]/#/--host=}" | sed -nE '$ s/^[^:]*:"([^"]*)".*/\1/p')
   save "$id"
-  # shellcheck disable=SC2086 # several options
-  [ -z "$BACKUP_KEEP" ] ||
-    restic forget --quiet --prune --host "$service" --tag "$id" --tag incomplete --group-by tags $BACKUP_KEEP || status=$?
-  [ "$status" != 11 ] || echo "The repository is locked, so a later backup will delete the old snapshots."
+  [ -z "$BACKUP_KEEP" ] || expire "$id" "$last" || status=$?
   ((${#lacking[@]} == 0)) || die "The snapshot is incomplete. It is tagged so, and is restored only by its ID. It lacks:
 $(printf '  %s\n' "${lacking[@]}")"
-  [ "$status" = 11 ] || return "$status"
+  return "$status"
 }
 
 # After the loss of one member of a cluster, or of another volume, a restore would only throw newer data away.
 refuse_to_replace() {
   local known advice='Add --replace to set its data aside.'
   known=$(newest tags)
-  [[ -z $known || ($known != "$(identity)" && $known != "$(follows)") ]] || advice="Add --replace only to go back in time.
+  [ -z "$known" ] || ! continues "$known" || advice="Add --replace only to go back in time.
 This $what was not lost: it is the one of the last backup, and has all that was written since."
   die "The $what is not empty, so nothing was restored. ${before_replace:-}$advice"
 }
@@ -155,10 +99,15 @@ choose_snapshot() {
   [[ $# -le 1 && ${1:-0} =~ ^[0-9a-f]+$ ]] || usage
   require_repository
   snapshot=${1:-$(newest id)}
+  if [ -z "$snapshot" ]; then
+    # The job may have had another name.
+    adopt_jobs "$( (prepare && present_identity) 2>/dev/null)" 25
+    snapshot=$(newest id)
+  fi
   [ -n "$snapshot" ] || die "$service has no complete snapshot. For another, give its ID from: $run list"
   restic --no-lock snapshots "$snapshot"
   [ $# = 0 ] || return 0
-  newer=$(snapshots --host "$service" | sed -nE "/\"id\":\"$snapshot/,\$ s/.*\"tags\":\[\"incomplete.*\"short_id\":\"([0-9a-f]+).*/\1/p" | tail -n 1)
+  newer=$(snapshots "${hosts[@]/#/--host=}" | sed -nE "/\"id\":\"$snapshot/,\$ s/.*\"tags\":\[\"incomplete.*\"short_id\":\"([0-9a-f]+).*/\1/p" | tail -n 1)
   [ -z "$newer" ] || echo "warning: the snapshot $newer is newer, but incomplete. To take that one, give its ID." >&2
 }
 
@@ -180,6 +129,20 @@ restore_snapshot() {
   restore "${known//[^0-9a-f-]/}"
 }
 
+# Runs with the secret of the stack that has taken the snapshot, and with the variables and mount of another.
+copy_snapshot() {
+  local known
+  [ $# = 1 ] || usage
+  choose_snapshot "$1"
+  foreign=1 replace=--replace
+  prepare
+  known=$(newest tags)
+  [ -z "$known" ] || ! continues "$known" 2>/dev/null ||
+    die "Nothing was copied: the target is the $what that $service backs up. If it is only a clone of that, delete it first."
+  choose_part
+  restore ''
+}
+
 main() {
   # Waits for restic, which removes its lock.
   trap 'exit 143' TERM
@@ -187,6 +150,7 @@ main() {
     now | accept) back_up "${1:-now}" ;;
     list) require_repository && restic --no-lock snapshots ;;
     restore) restore_snapshot "${@:2}" ;;
+    copy) copy_snapshot "${@:2}" ;;
     verify)
       choose_snapshot "${@:2}"
       guard_room &
@@ -207,10 +171,16 @@ service=$(printf %.50s "${BACKUP_SERVICE%-run-????????}")
 # Advice names the stack: without it, a command for a copy of the project would act on the original.
 run="waggle stack run --rm --stack STACK $service"
 [[ $service != "${BACKUP_STACK:-}"_?* ]] || run="waggle stack run --rm --stack $BACKUP_STACK ${service#"$BACKUP_STACK"_}"
-snapshot='' replace='' part='' copy='' made=() now=$(date -u +%Y%m%d_%H%M%S)
+snapshot='' replace='' part='' copy='' foreign='' made=() now=$(date -u +%Y%m%d_%H%M%S)
 reserve=$(free_bytes) reserve=$((reserve > 4 << 30 ? 2 << 30 : reserve / 2))
+# shellcheck source-path=SCRIPTDIR source=repository.sh
+. /backup/repository.sh
 read_secret
 [ "${1:-}" != restic ] || exec "$@"
+# The names under which the job has saved. All get this stack's prefix: a copy of the project has the same variable.
+stack=$(printf %.50s "${BACKUP_STACK:+${BACKUP_STACK}_}") hosts=("$service")
+read -ra formerly <<<"${BACKUP_FORMERLY:-}"
+for name in "${formerly[@]}"; do hosts+=("$(printf %.50s "$stack${name#"$stack"}")"); done
 # shellcheck source-path=SCRIPTDIR source=postgres.sh
 . "/backup/$BACKUP_KIND.sh"
 # A container's signals reach only its first process.

@@ -40,7 +40,6 @@ services:
       # Else each worker would get the passwords sooner or later.
       placement: {constraints: [node.role == manager]}
       labels:
-        # Another minute, because two jobs must not create the repository at once.
         dev.waggle.cron: "10 */6 * * *"
         dev.waggle.cron.verify: "25 3 * * 0"
 

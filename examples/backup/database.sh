@@ -63,10 +63,10 @@ stream() {
 # Prints the job whose own database this is, among the snapshots $1. One that has not saved it for a day may be gone.
 job_of() {
   local time tag job ids since
-  ids=$({ present_identity && follows; } 2>/dev/null) since=$(date -d "@$(($(date +%s) - 25 * 3600))" +%FT%T)
+  ids=$({ present_identity && follows; } 2>/dev/null) since=$(hours_ago 25)
   while read -r time job tag; do
-    [[ $job != "$service" && $time > $since ]] && grep -qxFe "$tag" <<<"$ids" && echo "$job" && return
-  done < <(sed -nE 's/^[^:]*:"([^"]*)".*"hostname":"([^"]*)".*"tags":\["([0-9a-f-]+)".*/\1 \2 \3/p' <<<"$1")
+    [[ $time > $since ]] && grep -qxFe "$tag" <<<"$ids" && echo "$job" && return
+  done < <(of_other_jobs "$1")
   return 1
 }
 
@@ -75,7 +75,7 @@ others() {
   local all name job saved
   all=$(databases) && saved=$(snapshots) || exit
   while IFS= read -r name; do
-    [[ $name == "$database" || $name =~ ^(restoring|before_restore)_[0-9]{8}_ || $name =~ ^(${BACKUP_SKIP:-^})$ ]] && continue
+    [[ $name == "$database" || $name =~ ^((restoring|before_restore)_[0-9]{8}|waggle_before_copy)_ || $name =~ ^(${BACKUP_SKIP:-^})$ ]] && continue
     if job=$(database=$name job_of "$saved" </dev/null); then
       echo "The database $name is left to the job $job." >&2
     else
@@ -119,8 +119,10 @@ save() {
 # restic can stream only one file.
 save_alone() {
   local tag=$1
-  echo "warning: this node's disk has no room for a dump of $database. So it is saved alone, without roles." >&2
-  [ -z "$2" ] || tag=incomplete lacking=("${2//$'\n'/, }. Free some room on that disk, or leave them out with BACKUP_SKIP")
+  echo "warning: this node's disk has no room for a dump of $database. So it is saved alone." >&2
+  if is_superuser || dump_roles &>/dev/null; then lacking+=("the roles. Free some room on that disk"); fi
+  [ -z "$2" ] || lacking+=("${2//$'\n'/, }. Free some room on that disk, or leave them out with BACKUP_SKIP")
+  ((${#lacking[@]} == 0)) || tag=incomplete
   stream "$dump_file" "dump && [ \"\$(identity)\" = $1 ]" --host "$service" --tag "$tag"
 }
 
@@ -133,15 +135,13 @@ fetch() { restic --no-lock dump "$1" "$(file_of)"; }
 read_contents() {
   local contents line
   names=() sizes=() roles='' target=$database source=/$dump_file
-  files=$(restic --no-lock ls "$snapshot" / /server /server/databases) || die "Cannot read the snapshot, so nothing was restored."
+  files=$(reread restic --no-lock ls "$snapshot" / /server /server/databases) || die "Cannot read the snapshot, so nothing was restored."
   grep -qx /server/contents <<<"$files" || return 0
-  contents=$(restic --no-lock dump "$snapshot" /server/contents)
-  roles=$(restic --no-lock dump "$snapshot" /server/roles.sql)
+  contents=$(reread restic --no-lock dump "$snapshot" /server/contents)
+  roles=$(reread restic --no-lock dump "$snapshot" /server/roles.sql)
   while IFS= read -r line; do names+=("${line#* }") sizes+=("${line%% *}"); done <<<"$contents"
 }
 
-# The image of a new server creates its database, without tables. $1 is the size of the saved one.
-is_missing() { ! exists || { [ "$1" != 0 ] && [ "$(size)" = 0 ]; }; }
 
 # Sets $original to the saved name of the database, and $database to the name that it gets.
 choose_part() {
@@ -152,23 +152,29 @@ choose_part() {
   database=${copy:-${part:-$database}} target=$database
 }
 
-# Prints the databases to restore.
+# Prints the databases to restore. The image of a new server, or its init scripts, may have created them without rows.
 plan() {
-  local i
+  local i filled=''
   echo "$target"
-  [[ -z $part && $target == "$original" ]] || return 0
+  [[ -z $part$foreign && $target == "$original" ]] || return 0
   for ((i = 1; i < ${#names[@]}; i++)); do
-    if [ "$replace" = --replace-all ] || database=${names[i]} is_missing "${sizes[i]}"; then
+    if [ "$replace" = --replace-all ] || database=${names[i]} is_empty || [ "$(database=${names[i]} size)" = 0 ]; then
       echo "${names[i]}"
-    else
-      echo "The database ${names[i]} stays as it is. --replace-all would restore it, too." >&2
+    elif [ "${sizes[i]}" != 0 ]; then
+      filled+=${filled:+, }${names[i]}
     fi
   done
+  [ -z "$filled" ] || die "Nothing was restored: the snapshot also has $filled, with rows on this server.
+To replace all:  $run restore --replace-all ${snapshot:0:8}
+To restore one:  $run restore ${replace:+$replace }--database=$(printf %q "$target") ${snapshot:0:8}"
 }
 
 # A view may need another database, so the failed ones are tried again as long as one more succeeds.
 restore_databases() {
-  local name failed=()
+  local name failed=() before again='restore again with --replace-all'
+  [[ $# != 1 || $1 != "$target" ]] || again='restore again with --replace'
+  [ -z "$foreign" ] || again='copy again'
+  before=$(indexes)
   for name; do
     set +e
     (
@@ -181,7 +187,7 @@ restore_databases() {
     [ $? = 0 ] || failed+=("$name")
     set -e
   done
-  ((${#failed[@]} < $#)) || die "Not restored: ${failed[*]}. Mend the cause above, and restore again with --replace."
+  ((${#failed[@]} < $#)) || was_pruned "$before" || die "Not restored: ${failed[*]}. Mend the cause above, and $again."
   ((${#failed[@]} == 0)) || restore_databases "${failed[@]}"
 }
 
@@ -202,8 +208,12 @@ restore() {
   planned=$(plan)
   mapfile -t planned <<<"$planned"
   # A look at old data must not bring back a login that was dropped since.
-  [ "$target" = "$original" ] || roles=''
+  [[ $target == "$original" && -z $foreign ]] || roles=''
   restore_server "${planned[@]}"
+  if [ -n "$foreign" ]; then
+    ((${#names[@]} < 2)) || echo "A copy leaves out the snapshot's other databases: ${names[*]:1}."
+    return
+  fi
   [ "$target" != "$own" ] || follow "$1"
   [ "$target" = "$original" ] || echo "$target is a copy of $original. For another of the snapshot's databases, add --database=NAME."
   name_lacking_grants

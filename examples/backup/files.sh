@@ -21,6 +21,8 @@ identity() {
   cat /data/.backup/id
 }
 
+present_identity() { cat /data/.backup/id; }
+
 follows() { cat /data/.backup/follows 2>/dev/null; }
 
 choose_part() { [ -z "$part$copy" ] || usage; }
@@ -52,8 +54,18 @@ escape() { pattern=${1//\\/\\\\} pattern=${pattern//\*/\\*} pattern=${pattern//\
 
 state_of() { stat -c '%i %s %z' "$1" "$1-wal" "$1-journal" 2>/dev/null || true; }
 
+# Prints the directories in which a database server runs, given the paths of files that are not empty. Of each
+# pair, a server deletes or empties the first when it stops.
+running_servers() {
+  LC_ALL=C sed -nE 's,/(postmaster\.pid|PG_VERSION)$, (PostgreSQL: postmaster.pid),p
+    s,/(ibtmp1|ibdata1)$, (MySQL or MariaDB: ibtmp1),p
+    s,/(mongod\.lock|WiredTiger)$, (MongoDB: mongod.lock),p' | sort | uniq -d
+}
+
+servers_in_volume() { { find /data -path /data/.backup -prune -o -type f -size +0c -print 2>/dev/null || true; } | running_servers; }
+
 save() {
-  local file start pattern options=() paths=(/data) status=0
+  local file start pattern options=() paths=(/data) status=0 servers tag=$1
   local -A plain=()
   while IFS= read -rd '' file; do
     is_sqlite "$file" || continue
@@ -70,13 +82,20 @@ save() {
       plain[$file]=$(state_of "$file")
     fi
   done < <(find /data -path /data/.backup -prune -o -type f -size +511c -print0)
-  with_lock backup --host "$service" --tag "$1" --exclude /data/.backup "${options[@]}" "${paths[@]}" || status=$?
+  servers=$(servers_in_volume)
+  [ -z "$servers" ] || tag=incomplete
+  with_lock backup --host "$service" --tag "$tag" --exclude /data/.backup "${options[@]}" "${paths[@]}" || status=$?
   [[ $status == 0 || $status == 3 ]] || exit "$status"
   [ "$status" = 0 ] || lacking+=('the files above, which could not be read')
   for file in "${!plain[@]}"; do
     [ "${plain[$file]}" = "$(state_of "$file")" ] || lacking+=("a consistent copy of $file, which has changed meanwhile")
   done
-  ((${#lacking[@]} == 0)) || { file=$(newest id) && with_lock tag --quiet --set incomplete "$file"; } || true
+  servers=${servers:-$(servers_in_volume)}
+  [ -z "$servers" ] || lacking+=("a consistent copy of ${servers//$'\n'/, }. A database server runs there.
+  Back up its service with a database job, or dump it into another volume. From a copy that no server uses, delete the named file")
+  [[ ${#lacking[@]} == 0 || $tag == incomplete ]] || { file=$(newest id) && with_lock tag --quiet --set incomplete "$file"; } || true
+  # A restore need not wait for the pruning.
+  exec 9<&-
 }
 
 move_all() {
@@ -85,15 +104,20 @@ move_all() {
   for file in "$1"/*; do [ "$file" = /data/.backup ] || mv -T "$file" "$2/${file##*/}"; done
 }
 
-# Fetches all files before it moves one.
+# Fetches all files before it moves one. The managers let no task write to the volume meanwhile.
 restore() {
-  local file target new=.backup aside=.backup/before_restore_$now
+  local file target new=.backup aside=.backup/before_restore_$now followed=$1
+  if [ -n "$foreign" ]; then
+    # This stack's repository is out of reach. Its last backup has the present identity, or one that this follows.
+    aside=.backup/before_copy followed=$({ identity; follows || true; } | sed -n 1,100p)
+    rm -rf "/data/${aside:?}"
+  fi
   # The application could swap a directory for a link. So work in one that only root can change, by relative paths.
   mkdir -m 700 "/data/$aside"
   cd -P "/data/$aside" || exit
   [[ $PWD == "/data/$aside" && $(stat -c %u:%a .) == 0:*700 ]] || die "Delete .backup in the volume: it is not this job's."
   trap 'rm -rf .backup; rmdir "$PWD" 2>/dev/null || true' EXIT
-  restic --no-lock restore "$snapshot" --include /data --include /sqlite --target "$new"
+  reread restic --no-lock restore "$snapshot" --include /data --include /sqlite --target "$new"
   [ -d "$new/data" ] || die "This snapshot is not of a volume. Choose another from the command list."
   while IFS= read -rd '' file; do
     target=$PWD/$new/data/${file#"$new"/sqlite/}
@@ -107,10 +131,9 @@ restore() {
   chown "$(stat -c %u:%g "$new/data")" /data
   chmod "$(stat -c %a "$new/data")" /data
   sync -f /data
-  (set -C && echo "$1" >/data/.backup/follows)
+  (set -C && echo "$followed" >/data/.backup/follows)
   sync -f /data
   echo "Restored the volume. Any former files are in its directory $aside: delete that when you no longer need it."
-  echo "If a service that uses the volume is running, restart it now: it may still have the former files open."
 }
 
 # Fails if the file $1 is damaged. $2 is its name in the volume.
@@ -133,27 +156,29 @@ check_sqlite() {
 judge_damage() {
   local found pattern
   escape "$1"
-  found=$(restic --no-lock find --json --host "$service" {/data,/sqlite}/"$pattern")
+  found=$(restic --no-lock find --json "${hosts[@]/#/--host=}" {/data,/sqlite}/"$pattern")
   (($(grep -oE '"mtime":".{19}' <<<"$found" | sort -u | wc -l) < 2)) ||
     die "/data/$1 is damaged. Another snapshot has another version: verify earlier ones by their IDs."
   echo "warning: /data/$1 is no sound SQLite database. No snapshot has another version, so it counts as an upload." >&2
 }
 
 verify() {
-  local bytes file
+  local bytes file servers
+  servers=$(reread restic --no-lock ls --long "$snapshot" | LC_ALL=C sed -nE 's,^-[^ ]* +[0-9]+ +[0-9]+ +[1-9][^/]*,,p' | sort -u | running_servers)
+  [ -z "$servers" ] || die "This snapshot is no backup of ${servers//$'\n'/, }: a database server was running there. Back up its service with a database job."
   bytes=$(size_of "$snapshot")
   if ((bytes < $(room))); then
     scratch /scratch
-    restic --no-lock restore "$snapshot" --verify --target /scratch
+    reread restic --no-lock restore "$snapshot" --verify --target /scratch
     [ -d /scratch/data ] || die "This snapshot is not of a volume. Choose another from the command list."
   else
     echo "This node's disk has no room for $((bytes >> 20)) MB. So the files are only read, and compared with their checksums."
-    restic --no-lock dump "$snapshot" /data >/dev/null
+    reread restic --no-lock dump "$snapshot" /data >/dev/null
     bytes=0$(restic --no-lock ls --json --recursive "$snapshot" /sqlite | sed -nE 's/.*"size":([0-9]+).*/+\1/p')
     ((bytes)) || return 0
     ((bytes < $(room))) || die "The SQLite databases are not verified: this node's disk has no room for them. Free some."
     scratch /scratch
-    restic --no-lock restore "$snapshot" --quiet --include /sqlite --target /scratch
+    reread restic --no-lock restore "$snapshot" --quiet --include /sqlite --target /scratch
   fi
   # Also those that were saved as plain files.
   find /scratch -mindepth 2 -type f -size +511c -print0 >/scratch/list

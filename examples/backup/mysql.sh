@@ -159,8 +159,11 @@ restore_roles() {
 
 # Only root may create views, triggers, routines and events for others. No line of rows begins like these.
 adopt() {
+  local definer=CURRENT_USER
+  # The other stack's accounts may be missing here.
+  [[ $user != root || ! $(option USER) =~ ^[A-Za-z0-9_-]+$ ]] || definer="\`$(option USER)\`@\`%\`"
   # shellcheck disable=SC2016 # the quotes of SQL
-  [ "$user" = root ] || set -- -e '/^(\/\*!500(03|13) |\/\*!50106 |CREATE DEFINER=)/s/DEFINER=`[^`]*`@`[^`]*`/DEFINER=CURRENT_USER/'
+  [[ $user == root && -z $foreign ]] || set -- -e '/^(\/\*!500(03|13) |\/\*!50106 |CREATE DEFINER=)/s/DEFINER=`[^`]*`@`[^`]*`/DEFINER='"$definer/"
   LC_ALL=C sed -E -e '' "$@"
 }
 
@@ -172,12 +175,16 @@ load() {
     { [ -z "$1" ] || fetch "$1" | adopt | sql --database="$database"; } && query "drop table $flag"
 }
 
+count_programs() {
+  local found
+  found=$(fetch "$snapshot" | { LC_ALL=C grep -acE '^(/\*!50003 CREATE\*/|CREATE DEFINER=[^ ]* FUNCTION )' || true; }) && echo "$found"
+}
+
 # Reads the whole dump. With a binary log, MySQL's default, only root may create triggers and functions. Then
 # another user could load neither the snapshot nor the former data.
 check() {
   local count
-  count=$(fetch "$snapshot" | { LC_ALL=C grep -acE '^(/\*!50003 CREATE\*/|CREATE DEFINER=[^ ]* FUNCTION )' || true; }) ||
-    die "Cannot read a MySQL or MariaDB dump from this snapshot, so nothing was restored."
+  count=$(reread count_programs) || die "Cannot read a MySQL or MariaDB dump from this snapshot, so nothing was restored."
   local query=query
   exists || query='sql -e'
   count=$($query "select @@log_bin and not @@log_bin_trust_function_creators and ($count
@@ -207,10 +214,10 @@ restore_database() {
   count=$(query "select (select count(*) from information_schema.tables where table_schema = database() and table_name <> '$marker')
     + (select count(*) from information_schema.routines where routine_schema = database())
     + (select count(*) from information_schema.events where event_schema = database())")
-  if [ "$count" != 0 ]; then
+  if [[ $count != 0 && -z $foreign ]]; then
     stream "$(file_of)" dump --host "before_restore_$now" ||
       die "Cannot set the present data aside, so nothing was restored. To give that data up, drop the database."
-    aside=$(service=before_restore_$now newest id)
+    aside=$(hosts=("before_restore_$now") && newest id)
     echo "The $present is in the snapshot ${aside:0:8}. When you no longer need it:
   $run restic forget --prune ${aside:0:8}"
   fi
@@ -220,7 +227,11 @@ restore_database() {
     old=${BASH_REMATCH[1]} aside=${BASH_REMATCH[2]}
     [ -z "$aside" ] || echo "The data from before that restore is in the snapshot ${aside:0:8}."
   fi
-  if ! load "$snapshot" "$old/$aside"; then
+  if [ -n "$foreign" ]; then
+    # The former data must not get into the other stack's repository. The identity stays, so that backups go on.
+    load "$snapshot" "$old/$aside" || die "The copy has failed, and $database is incomplete. Mend the cause, and copy again."
+    [ -z "$old" ] || mark "$old" "$followed"
+  elif ! load "$snapshot" "$old/$aside"; then
     load "$aside" "$old/$aside" && { [ -z "$old" ] || mark "$old" "$followed"; } &&
       die "The restore has failed. The database $database has its former data again."
     die "The restore has failed, and $database may be incomplete. Mend the cause, and restore with --replace."

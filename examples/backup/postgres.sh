@@ -4,6 +4,7 @@
 # shellcheck source-path=SCRIPTDIR source=database.sh
 . /backup/database.sh
 dump_file=postgres.dump
+stand_in='stands for a role of another stack'
 
 # The database's owner must not choose the functions that the superuser calls.
 sql() { PGDATABASE=$database PGOPTIONS='-c search_path=pg_catalog' psql -XqAt -v ON_ERROR_STOP=1 "$@"; }
@@ -38,7 +39,7 @@ follow() { sql -d template1 -v name="$database" <<<"comment on database :\"name\
 
 follows() {
   sql -c "select substring(shobj_description(oid, 'pg_database') from '^follows the backups of (.*)')
-    from pg_database where datname = current_database()"
+    from pg_database where datname = current_database()" | tr ' ' '\n'
 }
 
 is_superuser() { [ "$(ask -c 'show is_superuser')" != off ]; }
@@ -52,7 +53,8 @@ may_read() {
 
 # The objects of PostgreSQL itself have numbers below 16384.
 is_empty() {
-  ! exists || [ "$(sql -c "select count(*) from pg_class where relkind = 'r' and oid >= 16384 and pg_relation_size(oid) > 0")" = 0 ]
+  ! exists || [ "$(sql -c "select count(*) from pg_class
+    where relkind = 'r' and (oid >= 16384 or relname = 'pg_largeobject') and pg_relation_size(oid) > 0")" = 0 ]
 }
 
 # It is 0 only without tables.
@@ -113,8 +115,12 @@ fit_to_server() {
     absent "select quote_ident(rolname) from pg_roles union select 'public'" "$words" || true
   done | sort -u)
   [ -n "$lacking" ] || return 0
-  # A copy creates no role.
-  [ "$target" = "${original:-$target}" ] || { options+=(--no-owner --no-privileges) && return; }
+  if [ -n "$foreign" ] && is_superuser; then
+    while IFS= read -r role; do sql -d template1 -c "create role $role; comment on role $role is '$stand_in'"; done <<<"$lacking"
+    return
+  fi
+  # A look at old data creates no role.
+  [[ $target == "${original:-$target}" && -z $foreign ]] || { options+=(--no-owner --no-privileges) && return; }
   while IFS= read -r role; do
     ! sql -d template1 -c "create role $role" ||
       echo "The snapshot has no roles, so $role is created without a login. If it needs one: alter role $role login password '...'"
@@ -126,11 +132,36 @@ restore_server() {
   restore_databases "$@"
 }
 
+# As a superuser, runs the statement $1 for each role that a copy has created.
+# Its %I are the role, and the owner of the job's database.
+for_stand_ins() {
+  is_superuser || return 0
+  sql -v statement="$1" -v name="$target" -v mark="$stand_in" "${@:2}" <<'END'
+select format(:'statement', rolname, coalesce((select pg_get_userbyid(datdba) from pg_database where datname = :'name'), current_user))
+from pg_roles where not rolcanlogin and shobj_description(oid, 'pg_authid') = :'mark' \gexec
+END
+}
+
+# Gives the copy $1 to the owner of the job's database, with all that belongs to roles which this stack lacks.
+take_over() {
+  for_stand_ins 'reassign owned by %I to %I' -d "$1"
+  for_stand_ins 'alter role %I nosuperuser' -d "$1"
+  sql -d "$1" -v name="$target" <<<"select format('alter database $1 owner to %s', datdba::regrole) from pg_database where datname = :'name' \\gexec"
+}
+
 # Loads a new database, and then swaps the names in one transaction.
 restore_database() {
-  local new=restoring_$now aside=before_restore_$now create old='' swap options=()
+  local new=restoring_$now aside=before_restore_$now create old='' swap options=() only='' followed
   [ "$database" = "$target" ] || aside+=_$database
   fit_to_server
+  if [ -n "$foreign" ]; then
+    aside=waggle_before_copy_$database
+    sql -d template1 -v aside="$aside" <<<'set client_min_messages = error; drop database if exists :"aside" with (force)'
+    # This stack's repository is out of reach. Its last backup has the present identity, or one that this follows.
+    followed=$(! exists || { identity && follows; } | sed -n 1,100p | tr '\n' ' ')
+    # These have passwords for other servers.
+    only=$(pg_restore --list < <(fetch "$snapshot") | grep -avE '^[0-9; ]+ (USER MAPPING|SUBSCRIPTION) ')
+  fi
   # pg_restore cannot create a database under another name. Take its statements for locale, owner, settings and grants.
   create=$(pg_restore "${options[@]}" --create --schema "$new" --file - < <(fetch "$snapshot") |
     sed -nE "s/^((CREATE|ALTER|ALTER ROLE .* IN|GRANT .* ON|REVOKE .* ON) DATABASE) ((\"[^\"]*\")+|[^ ]+)/\1 $new/p")
@@ -138,9 +169,14 @@ restore_database() {
   [ "${options[0]:-}" != --no-tablespaces ] || create=$(sed '1s/ TABLESPACE = .*/;/' <<<"$create")
   sql -d template1 -c "${create%%$'\n'*}"
   # shellcheck disable=SC2064 # the variable is local
-  trap "sql -d template1 -c 'drop database $new with (force)' && echo \"The restore of \$database has failed, and has not changed it.\" >&2" EXIT
-  fetch "$snapshot" | pg_restore "${options[@]}" --exit-on-error --dbname "$new"
+  trap "${foreign:+for_stand_ins \"alter role %I nosuperuser\" -d template1;}
+    sql -d template1 -c 'drop database $new with (force)' && echo \"The restore of \$database has failed, and has not changed it.\" >&2" EXIT
+  # Only a superuser may own an event trigger or a foreign-data wrapper.
+  [ -z "$foreign" ] || for_stand_ins 'alter role %I superuser' -d template1
+  fetch "$snapshot" | pg_restore "${options[@]}" ${only:+--use-list /dev/fd/3} --exit-on-error --dbname "$new" 3<<<"$only"
   sql -d "$new" -c "analyze; $(tail -n +2 <<<"$create")"
+  [ -z "$foreign" ] || take_over "$new"
+  [ -z "$foreign" ] || database=$new follow "${followed//[^0-9 -]/}"
   old=$(sql -d template1 -v name="$database" <<<"select oid from pg_database where datname = :'name'")
   sql -d template1 -v name="$database" -v aside="$aside" --single-transaction -f - <<<"
     ${old:+alter database :\"name\" rename to :\"aside\";} alter database $new rename to :\"name\";" &

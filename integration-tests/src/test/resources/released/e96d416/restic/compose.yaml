@@ -15,7 +15,7 @@ services:
   web:
     image: alpine
     command: sleep 99999
-    volumes: ["uploads:/uploads"]
+    volumes: ["uploads:/uploads:ro"] # a writer would have to stop for each restore
 
   backup:
     extends: {file: backup/compose.yaml, service: postgres}

@@ -155,6 +155,62 @@ class FilesBackupIT {
   }
 
   @Test
+  void the_files_of_a_server_are_a_backup_only_while_it_is_stopped() {
+    Job job = job("server");
+    engine.run(
+        "docker run -d --name pg -e POSTGRES_PASSWORD=a -v server:/var/lib/postgresql postgres:18.7-alpine");
+    engine.shell().await("docker exec pg pg_isready -h 127.0.0.1 || true", "accepting");
+
+    assertThat(job.run(1, "verify " + job.now(1))).contains("/data/18/docker (PostgreSQL");
+
+    engine.run("docker stop -t 60 pg");
+    job.run(0, "verify " + job.now(0));
+  }
+
+  @Test
+  void jobs_that_start_at_once_create_one_repository() {
+    Job job = job("race").with("-d --rm=false -e 'BACKUP_KEEP=--keep-last 1'");
+    String options = "--name race-$n -e BACKUP_SERVICE=shop_$n -v race-$n:/data";
+    Job each = new Job(engine, "race", job.options().replace("-v race:/data", options));
+    engine.run("for n in a b c; do %s & done; wait".formatted(each.line("now")));
+
+    assertThat(engine.run("docker wait race-a race-b race-c").lines()).containsOnly("0");
+    assertThat(engine.run("ls /srv/restic/race/keys")).hasLineCount(1);
+  }
+
+  @Test
+  void a_job_takes_over_the_snapshots_of_those_that_are_gone_but_not_another_stacks() {
+    Job job = job("former");
+    inVolume(job, "echo first >note");
+    Stream.of("shop_old", "shop_gone", "shop_eu_backup", "shop_live")
+        .forEach(name -> job.with("-e BACKUP_SERVICE=" + name).run(0, "now"));
+    job.run(
+        0,
+        "restic rewrite --forget -H shop_old -H shop_gone -H shop_eu_backup --new-time '2020-01-01 00:00:00'");
+    Job heir = job.with("-e BACKUP_FORMERLY=shop_old -e 'BACKUP_KEEP=--keep-last 1'");
+
+    assertThat(heir.with("-e BACKUP_STACK=test -e BACKUP_SERVICE=test_backup").run(1, "verify"))
+        .contains("no complete snapshot");
+    assertThat(heir.run(0, "restore --replace")).contains("shop_old");
+    inVolume(job, "mv .backup/follows .backup/id");
+    heir.run(0, "now");
+
+    assertThat(job.run(0, "list")).contains("shop_eu_backup", "shop_live", "3 snapshots");
+  }
+
+  @Test
+  void the_secret_may_come_from_any_editor() {
+    Job job = job("secret");
+    engine.run("printf 'RESTIC_PASSWORD=word \\r\\n' >/srv/backup.env");
+    job.run(0, "now");
+    engine.run(
+        "printf '\\357\\273\\277 export RESTIC_PASSWORD = \"word\" \\r\\n \\r\\n' >/srv/backup.env");
+    job.run(0, "list");
+    engine.run("echo RESTIC_PASSWORD=word | iconv -t UTF-16 >/srv/backup.env");
+    assertThat(job.run(1, "list")).contains("Save its file as UTF-8");
+  }
+
+  @Test
   void an_interrupt_ends_restic_and_a_killed_jobs_lock_holds_up_no_backup() {
     Job job = job("signal").with("-e 'BACKUP_KEEP=--keep-last 1'");
     String locks = "ls /srv/restic/signal/locks | wc -l";

@@ -89,8 +89,8 @@ class ServerBackupIT {
     begin(Server.POSTGRES, "alone");
     sql("shop", server.createUser("app", "a") + "create table orders as select 1 as id");
     sql("shop", "alter table orders owner to app");
-    String owned = job.with(NO_DISK).now(0);
-    job.run(0, "verify");
+    String owned = job.with(NO_DISK).now(1);
+    job.run(0, "verify " + owned);
     sql(
         "shop",
         """
@@ -100,12 +100,13 @@ class ServerBackupIT {
         alter default privileges for role migrator grant select on tables to later;
         create role tuned; alter role tuned in database shop set work_mem = '7MB'\
         """);
-    assertThat(job.with(NO_DISK).run(0, "now")).contains("saved alone");
+    String granted = job.with(NO_DISK).now(1);
 
     newServer();
+    assertThat(job.run(1, "restore")).contains("no complete snapshot");
     assertThat(job.run(0, "restore " + owned)).contains("alter role app login password");
-    job.run(0, "verify");
-    job.run(0, "restore --replace");
+    job.run(0, "verify " + granted);
+    job.run(0, "restore --replace " + granted);
 
     assertThat(sql("shop", "select count(*) from pg_roles where rolcanlogin")).isEqualTo("1");
     sql("shop", "alter role app login password 'new'");
@@ -144,7 +145,7 @@ class ServerBackupIT {
     begin(Server.POSTGRES, "half");
     sql("shop", PAGES);
     engine.leaveFree(250);
-    assertThat(job.run(0, "now")).contains("saved alone");
+    String streamed = job.now(1);
 
     sql("shop", "create database ledger; create database notes");
     assertThat(named("notes").run(1, "accept"))
@@ -152,7 +153,7 @@ class ServerBackupIT {
             "Saved databases: notes, ledger.", "shop, for which this node's disk has no room");
 
     engine.freeTheDisk();
-    assertThat(job.run(0, "verify")).contains("rows: 200");
+    assertThat(job.run(0, "verify " + streamed)).contains("rows: 200");
   }
 
   @Test
@@ -203,7 +204,9 @@ class ServerBackupIT {
     List.of(job, ledger).forEach(old -> old.with("-v " + RELEASED + ":/backup:ro").run(0, "now"));
 
     assertThat(job.run(0, "now")).contains("Saved databases: shop.", "shop_backup-ledger");
-    job.with(NO_DISK).run(0, "now");
+    assertThat(job.with(NO_DISK).run(1, "now"))
+        .contains("the roles")
+        .doesNotContain("ledger. Free");
     job.run(0, "now");
     sql("ledger", "insert into invoices values (2)");
     assertThat(ledger.run(0, "now")).contains("Saved databases: ledger.");
@@ -248,6 +251,29 @@ class ServerBackupIT {
     assertThat(clerk.run(1, "now")).contains("is incomplete", "ledger, whose dump has failed");
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"POSTGRES", "MARIADB"})
+  void a_copy_brings_no_login_and_leaves_both_stacks_backups_going(Server kind) {
+    begin(kind, "copy");
+    sql("shop", server.createUser("app", "a") + "create table orders as select 1 as id");
+    sql("shop", "grant select on orders to app");
+    String copy = "copy " + job.now(0);
+    assertThat(job.run(1, copy)).contains("Nothing was copied");
+    String repository = job.repository();
+    newServer();
+    sql("shop", "create database staging");
+    Job own = named("staging").with("-e RESTIC_REPOSITORY=rest:http://store:8000/own-" + kind);
+    own.run(0, "now");
+
+    named("staging").run(0, copy);
+    named("staging").run(0, copy);
+
+    assertThat(sql("staging", ORDERS)).isEqualTo("1");
+    assertThat(job.repository()).isEqualTo(repository);
+    engine.shell().run(0, "! " + server.client("app", "a", "staging") + " </dev/null");
+    assertThat(own.run(0, "now")).doesNotContain("before_copy");
+  }
+
   private void begin(Server kind, String scene) {
     server = kind;
     String name = scene + "-" + kind.name().toLowerCase(Locale.ROOT);
@@ -282,7 +308,8 @@ class ServerBackupIT {
 
   private void restoreOnANewServer() {
     newServer();
-    sql("shop", server.createUser("clerk", "new"));
+    sql("shop", server.createUser("clerk", "new") + "create database ledger");
+    sql("ledger", "create table invoices (id int)");
     assertThat(job.run(1, "now")).contains("not the database of the last one");
 
     assertThat(job.run(0, "restore"))
@@ -323,7 +350,9 @@ class ServerBackupIT {
     sql("shop", "delete from orders");
     sql("ledger", "insert into invoices values (3)");
 
-    assertThat(job.run(0, "restore --replace")).contains("ledger stays as it is");
+    assertThat(job.run(1, "restore --replace")).contains("ledger", "--replace --database=shop");
+    assertThat(sql("shop", ORDERS)).isEqualTo("0");
+    job.run(0, "restore --replace --database=shop");
     assertThat(sql("shop", ORDERS) + sql("ledger", INVOICES)).isEqualTo("33");
 
     job.run(0, "restore --replace-all");
@@ -337,7 +366,7 @@ class ServerBackupIT {
 
     sql("ledger", "drop database shop");
     assertThat(job.run(1, "now")).contains("no database shop", "backup restore");
-    job.run(0, "restore");
+    job.run(0, "restore --database=shop");
     assertThat(sql("shop", ORDERS)).isEqualTo("3");
   }
 
@@ -357,7 +386,7 @@ class ServerBackupIT {
     assertThat(cramped.run(1, "verify")).contains("Nothing was verified", "can spare 0 MB");
     assertThat(cramped.run(1, "now")).contains("saved alone", "is incomplete", "ledger");
     assertThat(job.run(1, "restore")).contains(whole, "is newer, but incomplete");
-    assertThat(cramped.with("-e 'BACKUP_SKIP=.*'").run(0, "now")).contains("saved alone");
+    assertThat(cramped.with("-e 'BACKUP_SKIP=.*'").run(1, "now")).contains("the roles");
   }
 
   private Job named(String database) {

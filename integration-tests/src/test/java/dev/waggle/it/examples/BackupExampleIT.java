@@ -61,7 +61,11 @@ class BackupExampleIT {
 
     holdTheTable();
     assertThat(manager.run(BACKUP + "restore --replace")).contains("Created the role clerk");
-    manager.run(FILES + "restore --replace");
+    assertThat(manager.run(FILES + "restore --replace 2>&1 || true"))
+        .contains("stack stop --stack shop app");
+    manager.run(SHOP + "waggle stack stop app");
+    assertThat(manager.run(1, FILES + "restore")).contains("Add --replace");
+    manager.run(FILES + "restore --replace; waggle stack start app");
     assertRestored();
     assertThat(snapshots()).isEqualTo(snapshots);
 
@@ -208,7 +212,6 @@ class BackupExampleIT {
     manager.await(SHOP + "waggle stack logs backup", "not the database of the last one");
     assertThat(manager.run(1, FILES + "now")).contains("not the volume of the last one");
     assertThat(manager.run(1, BACKUP + "restore")).contains("Add --replace");
-    assertThat(manager.run(1, FILES + "restore")).contains("Add --replace");
   }
 
   private void assertRestored() {

@@ -16,7 +16,8 @@ public final class BundledRecipes {
   private static final Map<String, String> FILES =
       Map.of(
           "address", ".dockerignore Dockerfile compose.yaml hetzner.py",
-          "backup", "Dockerfile backup.sh compose.yaml database.sh files.sh mysql.sh postgres.sh",
+          "backup",
+              "Dockerfile backup.sh compose.yaml database.sh files.sh mysql.sh postgres.sh repository.sh",
           "postgres",
               ".dockerignore Dockerfile check.sh compose.yaml haproxy.cfg heal.sh health.sh member.sh"
                   + " password.sh patroni.yml settings.py single.yaml");

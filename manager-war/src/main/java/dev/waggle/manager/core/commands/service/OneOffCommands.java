@@ -2,6 +2,7 @@ package dev.waggle.manager.core.commands.service;
 
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.oneoff.FilesRestore;
 import dev.waggle.manager.core.deciders.oneoff.OneOffNode;
 import dev.waggle.manager.core.deciders.oneoff.OneOffSpec;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
@@ -111,10 +112,13 @@ public final class OneOffCommands {
                         .formatted(data)));
     return Verdict.of(new OneOffNode(draft.state(), service, inventory), refusal)
         .then(OneOffNode::choose)
-        .then(node ->
+        .then(node -> Verdict.accepted(job.named(name, node)))
+        .then(spec ->
+            Verdict.of(spec, FilesRestore.refusal(draft.state(), spec).map(Rejection::conflict)))
+        .then(spec ->
             ServiceCommands.create(
                 Cause.CREATE,
-                SpecCheck.validate(madeBy(draft, job.named(name, node)), false),
+                SpecCheck.validate(madeBy(draft, spec), false),
                 service.bookkeeping().registryAuth(),
                 draft,
                 context));

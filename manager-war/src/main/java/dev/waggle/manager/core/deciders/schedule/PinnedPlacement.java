@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.oneoff.FilesRestore;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
@@ -256,6 +257,7 @@ final class PinnedPlacement {
     TaskData earlier = new TaskData(state, old);
     if (!old.serviceId().equals(task.serviceId())) {
       return earlier.service().isEmpty()
+          || FilesRestore.is(earlier.service().get().spec())
           || (earlier.service().get().spec().labelsOrEmpty().containsKey(OneOff.SERVER)
               && new TaskData(state, task).service().filter(own -> !own.spec().isJob()).isPresent()
               && ImageReference.haveSameRepository(state.templateOf(old), state.templateOf(task)));
