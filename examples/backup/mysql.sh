@@ -217,6 +217,7 @@ restore_database() {
   if [[ $count != 0 && -z $foreign ]]; then
     stream "$(file_of)" dump --host "before_restore_$now" ||
       die "Cannot set the present data aside, so nothing was restored. To give that data up, drop the database."
+    # shellcheck disable=SC2034 # `newest` reads it
     aside=$(hosts=("before_restore_$now") && newest id)
     echo "The $present is in the snapshot ${aside:0:8}. When you no longer need it:
   $run restic forget --prune ${aside:0:8}"
