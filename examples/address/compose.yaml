@@ -1,10 +1,12 @@
 # One task claims the floating address for its machine. Only a quorum of managers can move that task.
+# A project has it with   include: [waggle:address]
 # It reads ADDRESS and HCLOUD_TOKEN from .env. guides/address.md in the manual has the steps.
 services:
   claim:
     build: # every manager stores a built image, so a failover needs no registry
       context: .
       pull: ${PULL_BASE:-true}
+      labels: {dev.waggle.keep-image: "1"} # built only if its files change: raise this for security updates
     init: true
     network_mode: host
     cap_add: [NET_ADMIN] # to add the address to the machine

@@ -3,7 +3,7 @@
 services:
   # What all jobs have in common.
   job:
-    build: .
+    build: {context: ., labels: {dev.waggle.keep-image: "1"}} # built only if its files or arguments change
     environment:
       BACKUP_SERVICE: "{{.Service.Name}}"
       BACKUP_STACK: ${COMPOSE_PROJECT_NAME:-}

@@ -1,5 +1,5 @@
 # PostgreSQL on three machines. The application connects to db:5432.
-# Copy this directory into the project, and include this file there. guides/failover.md in the manual has the steps.
+# A project has it with   include: [waggle:postgres]   guides/failover.md in the manual has the steps.
 services:
   db: # leads to the primary
     image: haproxy:3.2.27-alpine

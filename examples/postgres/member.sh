@@ -58,10 +58,10 @@ done
 password=$(<"$POSTGRES_PASSWORD_FILE")
 # The API is announced by address. Patroni caches a peer's name for ten minutes, and would elect nobody meanwhile.
 address=$(hostname -i)
-start_patroni() {
+start_patroni() { # it reads patroni.yml, and then project.yml if a project mounts one
   PATRONI_NAME=$me PATRONI_RESTAPI_CONNECT_ADDRESS=$address:8008 PATRONI_POSTGRESQL_CONNECT_ADDRESS=$me:5432 \
     PATRONI_POSTGRESQL_DATA_DIR=$PGDATA PATRONI_SUPERUSER_USERNAME=$POSTGRES_USER PATRONI_SUPERUSER_PASSWORD=$password \
-    PATRONI_REPLICATION_USERNAME=$POSTGRES_USER PATRONI_REPLICATION_PASSWORD=$password patroni /recipe/patroni.yml &
+    PATRONI_REPLICATION_USERNAME=$POSTGRES_USER PATRONI_REPLICATION_PASSWORD=$password patroni /recipe &
   patroni=$! deadline=$((SECONDS + ${PATIENCE:-120}))
 }
 start_patroni

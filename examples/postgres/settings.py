@@ -107,7 +107,10 @@ def merge(wanted: Settings, before: Settings, live: Settings) -> tuple[Settings,
 
 
 def main() -> None:
-    file = yaml.safe_load(Path(__file__).with_name("patroni.yml").read_text())
+    settings: Settings = {}
+    for source in sorted(Path(__file__).parent.glob("*.yml")):  # as Patroni merges them
+        settings |= flat(yaml.safe_load(source.read_text()))
+    file = nested(settings)
     # Patroni takes max_connections and its like only from etcd, wherever the file has them.
     wanted = flat(file["bootstrap"]["dcs"])
     wanted |= flat(file["postgresql"].get("parameters") or {}, PARAMETERS)

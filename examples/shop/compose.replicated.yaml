@@ -1,6 +1,6 @@
 # The same project with PostgreSQL on three machines. Choose it in .env:   COMPOSE_FILE=compose.replicated.yaml
 # If compose.yaml has taken orders already, follow the steps of guides/failover.md in the manual.
-include: [postgres/compose.yaml]
+include: [waggle:postgres]
 
 services:
   web:

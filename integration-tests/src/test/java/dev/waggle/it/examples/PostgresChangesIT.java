@@ -24,6 +24,9 @@ class PostgresChangesIT {
   private static final String CONSENT = " --use-data shop_pg:password";
   private static final String EDIT = "waggle stack exec -T pg patronictl edit-config --force -q ";
 
+  private static final String FILE =
+      "include: [waggle:postgres]\\nservices:\\n  pg:\\n    volumes: [./patroni.yml:/recipe/project.yml:ro]\\n";
+
   /** The engine keeps the old image under that tag, as after an earlier build. */
   private static final String MOVE_TAG =
       """
@@ -42,8 +45,8 @@ class PostgresChangesIT {
     example.load(List.of(1), "postgres:18-trixie");
     example
         .engine(1)
-        .run("mkdir /srv/shop; cp -r " + ExampleSwarm.EXAMPLES + "/postgres /srv/shop");
-    run(0, "echo 'include: [postgres/compose.yaml]' >compose.yaml; echo DB_PASSWORD=first >.env");
+        .run("mkdir /srv/shop; cp " + ExampleSwarm.EXAMPLES + "/postgres/patroni.yml /srv/shop");
+    run(0, "printf '" + FILE + "' >compose.yaml; echo DB_PASSWORD=first >.env");
     run(0, DEPLOY);
     sql("create table orders (id int)");
   }
@@ -107,8 +110,7 @@ class PostgresChangesIT {
       example.engine(1).run(variables + MOVE_TAG);
       run(
           0,
-          variables + "sed -i \"s|^ARG POSTGRES=.*|ARG POSTGRES=$POSTGRES|\" postgres/Dockerfile");
-      run(0, "sed -i '/keep-image/s/1/2/' postgres/compose.yaml");
+          "echo '    build: {args: [POSTGRES], labels: [dev.waggle.keep-image=2]}' >>compose.yaml");
       run(0, variables + "PULL_BASE=true " + DEPLOY);
     }
 
@@ -119,7 +121,7 @@ class PostgresChangesIT {
   }
 
   private static void change(String script) {
-    run(0, "sed -i '" + script + "' postgres/patroni.yml");
+    run(0, "sed -i '" + script + "' patroni.yml");
   }
 
   private static String sql(String statement) {

@@ -31,12 +31,8 @@ final class FloatingAddress implements AutoCloseable {
   /** Deploys the example, and returns the machine that has claimed the address. */
   int claim() {
     shop.run(
-        "cd %s; ADDRESS=%s HCLOUD_TOKEN=token HCLOUD_ENDPOINT=http://%s/v1 %s"
-            .formatted(
-                Path.of("../examples/address").toAbsolutePath(),
-                ADDRESS,
-                endpoint(),
-                ReplicatedShop.DEPLOY));
+        "mkdir -p ../address; cd ../address; echo 'include: [waggle:address]' >compose.yaml; ADDRESS=%s HCLOUD_TOKEN=token HCLOUD_ENDPOINT=http://%s/v1 %s"
+            .formatted(ADDRESS, endpoint(), ReplicatedShop.DEPLOY));
     return ReplicatedShop.ALL.stream()
         .filter(host -> !shop.engine(host).run("docker ps -qf name=address_claim").isEmpty())
         .findFirst()

@@ -33,7 +33,7 @@ public final class OutageAnalysis {
   private static final String DATA =
       "A volume is on one machine only. Its uploads, SQLite file or database wait for that machine, and are as safe as their last backup. See guides/failover.md in the manual.";
   private static final String DNS =
-      "Waggle does not know your DNS. A name that points only at the dead machine needs a load balancer or examples/address.";
+      "Waggle does not know your DNS. A name that points only at the dead machine needs a load balancer or the recipe waggle:address.";
 
   /** The worst first. */
   private enum Fate {
