@@ -42,6 +42,8 @@ class DocumentationTest {
           "Rules",
           "Set",
           "StartStopped",
+          "Recipes",
+          "UpdateRecipes",
           "Stopping",
           "UseData",
           "DoNotReuse",
