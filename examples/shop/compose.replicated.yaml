@@ -7,11 +7,8 @@ services:
     extends: {file: compose.yaml, service: web}
   migrate:
     extends: {file: compose.yaml, service: migrate}
-  backup:
-    extends: {file: compose.yaml, service: backup}
+  db:
+    x-waggle-backup: ${BACKUP:-off}
 
 networks:
   default: {driver_opts: {encrypted: ""}}
-
-secrets:
-  backup: {file: backup.env}

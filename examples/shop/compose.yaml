@@ -30,6 +30,7 @@ services:
 
   db:
     image: postgres:18.7-alpine
+    x-waggle-backup: ${BACKUP:-off} # an interval such as 1h, which needs backup.env
     pull_policy: missing # a release does not restart it for a rebuilt image
     shm_size: 256mb # for parallel queries
     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db_password}
@@ -40,12 +41,6 @@ services:
       interval: 10s
       start_period: 5m
 
-  backup: # needs backup.env, and COMPOSE_PROFILES=backup in .env
-    profiles: [backup]
-    extends: {file: backup/compose.yaml, service: postgres}
-    environment: {POSTGRES_PASSWORD_FILE: /run/secrets/db_password}
-    secrets: [db_password]
-
 networks:
   default: {driver_opts: {encrypted: ""}}
 
@@ -54,4 +49,3 @@ volumes:
 
 secrets:
   db_password: {environment: DB_PASSWORD}
-  backup: {file: backup.env}

@@ -47,12 +47,16 @@ export const changeRows = (changes) =>
     )}
   </ul>`;
 
+/** @param {import("../types.js").StackPlan["Data"][number]} line */
+const dataRow = ({ Name, Text, Backup }) =>
+  html`<p class="note"><strong>${text(Name)}</strong>: ${text(Backup ? `${Text}; ${Backup}` : Text)}</p>`;
+
 /** Renders where the stack's volumes are or will be. @param {import("../types.js").StackPlan["Data"]} [lines] */
 export const dataRows = (lines) =>
   lines?.length
     ? html`<section id="plan-data" aria-label="Data">
         <h3>Data</h3>
-        ${lines.map(({ Name, Text }) => html`<p class="note"><strong>${text(Name)}</strong>: ${text(Text)}</p>`)}
+        ${lines.map(dataRow)}
       </section>`
     : nothing;
 

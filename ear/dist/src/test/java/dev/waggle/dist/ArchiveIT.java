@@ -231,7 +231,7 @@ class ArchiveIT {
         """
         cd %s; cp -r '%s/share/waggle/examples/shop' .; cd shop
         echo RESTIC_PASSWORD=x >backup.env
-        SITE=shop.test DB_PASSWORD=x COMPOSE_PROFILES=backup ../waggle stack config %s
+        SITE=shop.test DB_PASSWORD=x BACKUP=1d ../waggle stack config %s
         """;
     assertThat(HERE.run(typed, directory, client, "")).contains("shop.test", "dev.waggle.cron");
     assertThat(HERE.run(typed, directory, client, "-c compose.replicated.yaml"))

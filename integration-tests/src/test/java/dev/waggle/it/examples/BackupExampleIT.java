@@ -20,7 +20,7 @@ class BackupExampleIT {
   private static final int WORKER = 2;
   private static final String SHOP = "cd /srv/shop; ";
   private static final String DEPLOY = SHOP + "waggle stack deploy --resolve-image never";
-  private static final String BACKUP = SHOP + "waggle stack run --rm backup ";
+  private static final String BACKUP = SHOP + "waggle stack run --rm backup-db ";
   private static final String FILES = SHOP + "waggle stack run --rm backup-uploads ";
   private static final String APP = SHOP + "waggle stack exec -T app ";
   private static final String PSQL = SHOP + "waggle stack exec -T db psql -U postgres -qAt ";
@@ -50,7 +50,7 @@ class BackupExampleIT {
     manager.run(APP + "sh -c 'echo cat >/uploads/photo; chown -R 33 /uploads'");
     manager.run(SHOP + BackupManual.backUpAndList());
     verifyAndGetATableBack();
-    manager.run("docker service update --quiet --force shop_backup");
+    manager.run("docker service update --quiet --force shop_backup-db");
     String snapshots = snapshots();
     assertThat(snapshots).containsOnlyOnce("/postgres.dump");
 
@@ -69,7 +69,7 @@ class BackupExampleIT {
     assertRestored();
     assertThat(snapshots()).isEqualTo(snapshots);
 
-    manager.run("docker service update --quiet --force shop_backup");
+    manager.run("docker service update --quiet --force shop_backup-db");
     manager.run(FILES + "now");
     assertThat(snapshots()).as("two of each machine").hasLineCount(4);
 
@@ -84,7 +84,7 @@ class BackupExampleIT {
   private void deploy() throws IOException {
     example.startBucket("-v /srv/restic:/data");
     manager.checkOut("backed-up.yaml", "/srv/shop");
-    manager.run(SHOP + "echo word >db_password; " + BackupManual.block("", "cp -r"));
+    manager.run(SHOP + "echo word >db_password");
     Files.writeString(project.resolve("compose.override.yaml"), BackupManual.jobs(""));
     writeSecret(repository, "a $ecret");
     String availability = "docker node update " + example.hosts().name(1) + " --availability ";
@@ -207,9 +207,9 @@ class BackupExampleIT {
   }
 
   private void refuseTheNewData() {
-    manager.run("docker service update --detach --force shop_backup");
-    manager.await("docker service inspect -f '{{json .UpdateStatus}}' shop_backup", "paused");
-    manager.await(SHOP + "waggle stack logs backup", "not the database of the last one");
+    manager.run("docker service update --detach --force shop_backup-db");
+    manager.await("docker service inspect -f '{{json .UpdateStatus}}' shop_backup-db", "paused");
+    manager.await(SHOP + "waggle stack logs backup-db", "not the database of the last one");
     assertThat(manager.run(1, FILES + "now")).contains("not the volume of the last one");
     assertThat(manager.run(1, BACKUP + "restore")).contains("Add --replace");
   }
@@ -225,7 +225,7 @@ class BackupExampleIT {
   private void refuseWrongSettings() throws IOException {
     manager.run(APP + "sh -c 'echo other text >/uploads/.backup/id'");
     assertThat(manager.run(1, FILES + "accept")).contains("damaged").doesNotContain("other text");
-    assertThat(manager.run(1, SHOP + "waggle stack run --rm -e PG_MAJOR=19 backup now"))
+    assertThat(manager.run(1, SHOP + "waggle stack run --rm -e PG_MAJOR=19 backup-db now"))
         .contains("postgres:18-alpine");
     writeSecret(repository, "wrong");
     assertThat(manager.run(1, DEPLOY + "; " + BACKUP + "now"))

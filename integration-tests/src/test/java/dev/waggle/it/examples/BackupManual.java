@@ -28,6 +28,8 @@ final class BackupManual {
   /** Returns the section's jobs, without scheduled runs that would change the snapshots. */
   static String jobs(String heading) throws IOException {
     return block(heading, "services:")
-        .replaceAll("extends: .*", "$0\n    deploy: {labels: {dev.waggle.cron: '0 0 29 2 *'}}");
+        .replaceAll(
+            "(x-waggle-backup: )(\\w+)",
+            "$1{every: $2, job: {deploy: {labels: {dev.waggle.cron: '0 0 29 2 *'}}}}");
   }
 }

@@ -75,7 +75,7 @@ class MysqlBackupIT {
 
   private void deploy(String version) throws IOException {
     manager.checkOut("mysql.yaml", "/srv/" + kind);
-    manager.run(inProject(BackupManual.block("", "cp -r")));
+    manager.run(inProject("cp -r " + ExampleSwarm.EXAMPLES + "/backup ."));
     Path project = example.hosts().srv(1).resolve(kind);
     Files.writeString(project.resolve("db_password"), PASSWORD + "\n");
     Files.write(

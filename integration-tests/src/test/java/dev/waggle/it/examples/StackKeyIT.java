@@ -28,6 +28,8 @@ class StackKeyIT {
       """
       services:
         notes: {profiles: [notes], build: site, command: sleep 1d, init: true, env_file: notes.env, secrets: [backup]}
+      secrets:
+        backup: {file: backup.env}
       """;
 
   @AutoClose private static ExampleSwarm example;

@@ -43,7 +43,7 @@ class TotalLossIT {
       writeProject(manager, old.hosts().address(1, 8000));
       manager.run(blog + DEPLOY);
       upload = publish(manager);
-      manager.run(blog + BackupManual.backUpAndList());
+      manager.run(blog + forBlog(BackupManual.backUpAndList()));
     }
 
     try (ExampleSwarm fresh = ExampleSwarm.of("gone", "10.55.63", 1, 0);
@@ -53,14 +53,18 @@ class TotalLossIT {
       for (String line : BackupManual.commands("### Bring each project back")) {
         assertThat(manager.run("docker service ls")).doesNotContain("blog_wordpress");
         assertThat(manager.run(CURL + "-i " + SITE)).contains(" 404").doesNotContain("WordPress");
-        manager.run(blog + line.replace("waggle stack deploy", DEPLOY));
+        manager.run(blog + forBlog(line).replace("waggle stack deploy", DEPLOY));
       }
 
       assertThat(manager.run(CURL + "'" + SITE + "?rest_route=/wp/v2/posts'")).contains("Bees fly");
       assertThat(manager.run(CURL + upload)).isEqualTo("honey");
       assertThat(manager.run(CURL + SITE + "wp-admin/install.php")).contains("Already Installed");
-      manager.run(blog + BackupManual.backUpAndList());
+      manager.run(blog + forBlog(BackupManual.backUpAndList()));
     }
+  }
+
+  private static String forBlog(String lines) {
+    return lines.replace("backup-uploads", "backup-wordpress");
   }
 
   /** Of the manual's first steps, {@code PlaybookIT} and {@code AlertsExampleIT} run the others. */
@@ -79,7 +83,6 @@ class TotalLossIT {
   private void writeProject(Terminal manager, String server) throws IOException {
     Path project = kept.resolve("blog");
     manager.checkOut("wordpress.yaml", project.toString());
-    manager.run(blog + BackupManual.block("", "cp -r"));
     Files.writeString(project.resolve("compose.override.yaml"), BackupManual.jobs("### MySQL"));
     Files.writeString(
         project.resolve("backup.env"),

@@ -264,7 +264,7 @@ class FailoverIT {
       if (line.startsWith("vi ")) {
         Files.writeString(
             shop.project().resolve(".env"),
-            "SITE=shop.test\nDB_PASSWORD=secret\nCOMPOSE_PROFILES=backup\n" + files);
+            "SITE=shop.test\nDB_PASSWORD=secret\nBACKUP=1d\n" + files);
       } else {
         shop.run(line.replace("waggle stack deploy", DEPLOY));
       }

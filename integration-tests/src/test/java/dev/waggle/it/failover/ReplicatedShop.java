@@ -82,8 +82,7 @@ final class ReplicatedShop implements AutoCloseable {
     loadBases();
     example.load(List.of(1), "rest-server:local");
     engine(1).run("cp -rL ../examples/shop " + project());
-    Files.writeString(
-        project().resolve(".env"), "SITE=shop.test\nDB_PASSWORD=secret\nCOMPOSE_PROFILES=backup\n");
+    Files.writeString(project().resolve(".env"), "SITE=shop.test\nDB_PASSWORD=secret\nBACKUP=1d\n");
     Files.writeString(project().resolve("pgbench.yaml"), PGBENCH);
     Files.writeString(
         project().resolve("backup.env"),

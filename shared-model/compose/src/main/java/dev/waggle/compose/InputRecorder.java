@@ -5,6 +5,7 @@ import dev.waggle.compose.tree.Budget;
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
+import dev.waggle.model.policy.BackupJob;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.Recipe;
@@ -58,7 +59,10 @@ final class InputRecorder implements Inputs {
         if (need == Need.REQUIRED || (need == Need.OPTIONAL && !absent)) {
           String problem =
               switch (reason) {
-                case MISSING -> " is missing; add it, or name another";
+                case MISSING ->
+                    ("/" + path).endsWith("/" + BackupJob.KEYS_FILE)
+                        ? " is missing; write these lines into it: RESTIC_REPOSITORY=s3:https://HOST/BUCKET/NAME, RESTIC_PASSWORD=a new random text, AWS_ACCESS_KEY_ID=... and AWS_SECRET_ACCESS_KEY=..."
+                        : " is missing; add it, or name another";
                 case NO_FILE -> " is a directory or a device; name a regular file";
                 case TOO_LARGE -> " has more than " + maxBytes + " bytes; make it smaller";
                 case UNREADABLE -> " cannot be read; check its permissions";

@@ -65,7 +65,11 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
     rows(stack.changes()).forEach(page::row);
     stack.values().ifPresent(values -> page.section("Values", valueLines(values)));
     if (hasChanges()) {
-      page.section("Data", stack.data().stream().map(line -> line.name() + ": " + line.text()));
+      page.section(
+          "Data",
+          stack.data().stream()
+              .map(line ->
+                  line.name() + ": " + line.text() + line.backup().map("; "::concat).orElse("")));
       page.section(
           "Tasks",
           forecast.services().stream()

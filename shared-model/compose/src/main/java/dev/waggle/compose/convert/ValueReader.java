@@ -13,6 +13,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.site.Site;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.OwnKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -141,11 +142,11 @@ record ValueReader(Notes notes, Dialect dialect) {
   }
 
   private void reportUnknownKey(Node entry, Section type) {
-    if (entry.name().startsWith("x-")
-        && Spelling.distance(Printable.cut(entry.name(), 20), Site.KEY) <= 2) {
-      notes.advice(entry, "has no effect: write " + Site.KEY + " in the service, beside image");
+    if (entry.name().startsWith("x-")) {
+      reportExtension(entry);
+      return;
     }
-    if (entry.name().startsWith("x-") || notes.isFull(Note.Level.ERROR)) {
+    if (notes.isFull(Note.Level.ERROR)) {
       return;
     }
     // Sorted, so that a tie does not depend on the order of the rows.
@@ -158,6 +159,26 @@ record ValueReader(Notes notes, Dialect dialect) {
             .findFirst()
             .orElse("");
     notes.error(entry, "unknown key: the nearest is " + nearest + advice);
+  }
+
+  /** The backup keys that stand in the right place are expanded by now. */
+  private void reportExtension(Node entry) {
+    String nearest = Spelling.nearest(entry.name(), OwnKeys.ALL);
+    boolean isSite = nearest.equals(Site.KEY);
+    String place =
+        isSite
+            ? " in the service, beside image"
+            : " in a database's service, a top-level volume or a mount of the type bind";
+    if (OwnKeys.isUnknown(entry.name())) {
+      notes.advice(
+          entry, "unknown key: the nearest is " + nearest + ". A newer Waggle may know it");
+    } else if (Spelling.distance(Printable.cut(entry.name(), 20), nearest) > 2) {
+      return;
+    } else if (isSite) {
+      notes.advice(entry, "has no effect: write " + nearest + place);
+    } else {
+      notes.error(entry, "would save nothing: write " + nearest + place);
+    }
   }
 
   private Value names(Node node, KeyType.ByName byName) {

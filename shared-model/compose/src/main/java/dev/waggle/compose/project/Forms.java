@@ -40,6 +40,13 @@ final class Forms {
     return map.get(key).map(Node::entries).orElse(List.of());
   }
 
+  /** The names in a mapping or a list, without the values of {@code KEY=VALUE}. */
+  static List<String> names(Node map, String key) {
+    return map.get(key).filter(Node::isMap).isPresent()
+        ? entries(map, key).stream().map(Node::name).toList()
+        : items(map, key).stream().map(item -> item.text().split("=", 2)[0]).toList();
+  }
+
   static Node list(Node place, Collection<Node> items) {
     Node list = place.empty(Node.Kind.LIST).setTag(place.tag());
     items.forEach(list::add);

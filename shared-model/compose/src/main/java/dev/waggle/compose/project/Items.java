@@ -91,7 +91,7 @@ final class Items {
     return ProjectPaths.resolve(directory, field(item, item.has("target") ? "target" : "source"));
   }
 
-  private static String target(Node item) {
+  static String target(Node item) {
     String[] parts = DRIVE.matcher(item.text()).replaceAll("$1").split(":", 3);
     return item.isMap()
         ? field(item, item.has("target") ? "target" : "source")

@@ -6,6 +6,7 @@ import dev.waggle.compose.project.Inputs.Need;
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
+import dev.waggle.model.policy.BackupJob;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
@@ -31,7 +32,6 @@ import java.util.stream.Stream;
 /** Finds a project's files, name and profiles, and builds the {@link Project}. Single-use. */
 public final class ProjectLoader implements Project.Reader {
   private static final int MAX_SERVICES = 200;
-  private static final String BACKUP_KEYS = "backup.env";
 
   private final StackSource request;
   private final LoadContext context;
@@ -61,8 +61,8 @@ public final class ProjectLoader implements Project.Reader {
     files.forEach(file -> documents.addAll(context.yaml(NO_POSITION, file)));
     name = givenName.orElseGet(() -> defaultName(documents, directory));
     variables.setStackName(name);
-    Node root =
-        assembly.merge(documents, new Scope(context, directory, variables), context.dialect);
+    Scope scope = new Scope(context, directory, variables);
+    Node root = assembly.merge(documents, scope, context.dialect);
     if (context.usage.incomplete) {
       return Optional.empty();
     }
@@ -71,8 +71,14 @@ public final class ProjectLoader implements Project.Reader {
       throw new LoadException(NO_POSITION, fault.get());
     }
     root.put("services", root.get("services").orElseGet(() -> Node.at(files.getFirst(), 0)));
+    Set<String> active =
+        new HashSet<>(
+            request.profiles().isEmpty()
+                ? splitVariable("COMPOSE_PROFILES", ",")
+                : request.profiles());
+    new BackupKeys(assembly, scope, name, root, service -> isActive(service, active)).expand();
     Set<Node> unused = payloadsInUse(root);
-    finishServices(root, root.get("services").orElseThrow());
+    finishServices(root, root.get("services").orElseThrow(), active);
     if (!context.isDocker()) {
       unused.removeAll(payloadsInUse(root));
       unused.forEach(Node::detach);
@@ -306,7 +312,7 @@ public final class ProjectLoader implements Project.Reader {
                     .flatMap(all -> all.get(use.get("source").orElse(use).text()))
                     .stream())
             .flatMap(secret -> secret.get("file").stream())
-            .filter(file -> ("/" + file.text()).endsWith("/" + BACKUP_KEYS))
+            .filter(file -> ("/" + file.text()).endsWith("/" + BackupJob.KEYS_FILE))
             .anyMatch(file ->
                 context
                     .inputs
@@ -319,20 +325,21 @@ public final class ProjectLoader implements Project.Reader {
                     .isEmpty());
   }
 
-  private void finishServices(Node root, Node services) {
-    Set<String> active =
-        new HashSet<>(
-            request.profiles().isEmpty()
-                ? splitVariable("COMPOSE_PROFILES", ",")
-                : request.profiles());
+  private static boolean isActive(Node service, Set<String> active) {
+    List<Node> profiles = Forms.items(service, "profiles");
+    return profiles.isEmpty()
+        || active.contains("*")
+        || profiles.stream()
+            .map(Node::text)
+            .anyMatch(name -> name.isEmpty() || active.contains(name));
+  }
+
+  private void finishServices(Node root, Node services, Set<String> active) {
     for (Node service : services.entries()) {
       List<Node> profiles = Forms.items(service, "profiles");
+      boolean isActive = isActive(service, active);
       service.remove("profiles");
-      if (!profiles.isEmpty()
-          && !active.contains("*")
-          && profiles.stream()
-              .map(Node::text)
-              .noneMatch(name -> name.isEmpty() || active.contains(name))) {
+      if (!isActive) {
         if (profiles.getFirst().text().equals(StackSource.LEFT_OUT)) {
           leftOut.add(service);
           context.notes.info(service, "is left out by --only");
@@ -348,7 +355,7 @@ public final class ProjectLoader implements Project.Reader {
         context.notes.info(
             service,
             "is left out, so this stack has no backups: they need "
-                + Environments.file(BACKUP_KEYS, environment()));
+                + Environments.file(BackupJob.KEYS_FILE, environment()));
         inactive.add(service);
         services.remove(service.name());
       }

@@ -23,6 +23,9 @@ public record BackupJob(
   /** The variable with the names of the jobs that this one replaces, separated by spaces. */
   public static final String FORMERLY = "BACKUP_FORMERLY";
 
+  /** The project's file with the address and the keys of the repository. */
+  public static final String KEYS_FILE = "backup.env";
+
   public static final String TARGET = "/data";
 
   private static final int MAX_HOST = 50;
@@ -45,7 +48,7 @@ public record BackupJob(
                 Stream.of(spec.nameOrEmpty()),
                 container.variable(FORMERLY).stream().flatMap(all -> Stream.of(all.split(" "))))
             .filter(name -> !name.isEmpty())
-            .map(name -> name.substring(0, Math.min(name.length(), MAX_HOST)))
+            .map(BackupJob::host)
             .distinct()
             .toList();
     return switch (container.variable("BACKUP_KIND").orElse("")) {
@@ -63,6 +66,45 @@ public record BackupJob(
   private static BackupJob database(Kind kind, Optional<String> host, List<String> hosts) {
     String server = host.filter(name -> !name.isEmpty()).orElse("db");
     return new BackupJob(kind, Optional.of(server), Optional.empty(), hosts);
+  }
+
+  /** The restic host of a job with this name. */
+  public static String host(String service) {
+    return service.substring(0, Math.min(service.length(), MAX_HOST));
+  }
+
+  /** Whether {@link #KEY} has added the job. Those have {@link #FORMERLY}, if only empty. */
+  public static boolean isOfKey(ServiceSpec spec) {
+    return of(spec).isPresent()
+        && spec.taskTemplateOrEmpty().containerOrEmpty().variable(FORMERLY).isPresent();
+  }
+
+  /** Whether both are backup jobs of one volume or path, or of one database of a server. */
+  public static boolean saveTheSame(ServiceSpec one, ServiceSpec other) {
+    return subject(one).isPresent() && subject(one).equals(subject(other));
+  }
+
+  private static Optional<List<Object>> subject(ServiceSpec spec) {
+    ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
+    // In the order in which the jobs look for the database's name.
+    String database =
+        Stream.of(
+                "POSTGRES_DB",
+                "PGDATABASE",
+                "POSTGRES_USER",
+                "PGUSER",
+                "MARIADB_DATABASE",
+                "MYSQL_DATABASE")
+            .flatMap(name -> Stream.of(name, name + "_FILE"))
+            .flatMap(name -> container.variable(name).stream())
+            .filter(value -> !value.isEmpty())
+            .findFirst()
+            .orElse("postgres");
+    return of(spec)
+        .map(job ->
+            job.isDatabase()
+                ? List.of(job.kind, job.server, database)
+                : List.of(job.files.flatMap(Mount::source).map(LocalData::normalized)));
   }
 
   public boolean isDatabase() {

@@ -87,7 +87,8 @@ public final class DatabaseServer {
         && !mount.driverOption("type").equals("tmpfs");
   }
 
-  private static boolean isDirectory(ContainerSpec container, String target) {
+  /** Whether a server has its files in what is mounted at this path. */
+  public static boolean isDirectory(ContainerSpec container, String target) {
     Optional<String> chosen =
         Stream.concat(
                 container.env().orElse(List.of()).stream(),

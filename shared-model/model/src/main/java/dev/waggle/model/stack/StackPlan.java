@@ -75,8 +75,14 @@ public record StackPlan(
    *
    * @param node the name of the node that it is pinned to
    * @param services the stack's services that mount it
+   * @param backup the jobs that save it, or that none does; empty for scratch space
    */
-  public record DataLine(String name, Optional<String> node, List<String> services, String text) {}
+  public record DataLine(
+      String name,
+      Optional<String> node,
+      List<String> services,
+      String text,
+      Optional<String> backup) {}
 
   /** A changed field, such as {@code Image} or {@code Env.DB_HOST}. Hidden values are empty. */
   public record Field(String name, Action action, Optional<String> from, Optional<String> to) {}

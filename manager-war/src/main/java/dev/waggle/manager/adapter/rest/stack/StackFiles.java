@@ -14,6 +14,7 @@ import dev.waggle.manager.core.commands.data.deploy.PrivateFiles;
 import dev.waggle.manager.core.commands.data.deploy.StackData;
 import dev.waggle.manager.core.commands.stack.FailedLookups;
 import dev.waggle.manager.core.commands.stack.FileRun;
+import dev.waggle.manager.core.commands.stack.FormerJobs;
 import dev.waggle.manager.core.commands.stack.ImagePins;
 import dev.waggle.manager.core.commands.stack.ImagesFrom;
 import dev.waggle.manager.core.commands.stack.InterfaceNames;
@@ -23,6 +24,7 @@ import dev.waggle.manager.core.commands.stack.OneShots;
 import dev.waggle.manager.core.commands.stack.SecondStack;
 import dev.waggle.manager.core.commands.stack.StackCommand;
 import dev.waggle.manager.core.commands.stack.UnappliedSettings;
+import dev.waggle.manager.core.commands.stack.UnknownKeys;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.commands.stack.desired.SentLogins;
 import dev.waggle.manager.core.commands.stackkey.Evidence;
@@ -145,7 +147,7 @@ public record StackFiles(
             stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of());
     MergedValues values = merge.finish(loaded.uses(), loaded.supplies());
     List<Note> notes = new ArrayList<>(values.notes());
-    notes.addAll(loaded.notes());
+    loaded.notes().stream().map(new UnknownKeys(stack)::judge).forEach(notes::add);
     notes.addAll(recipes.notes);
     if (isKey) {
       new KeyValues(stack, values.uses()).checkRequest(values);
@@ -340,6 +342,7 @@ public record StackFiles(
             pins.checkedLogins(found),
             Optional.of(values.update()));
     wanted = LeftServices.applyTo(stack, wanted, request.noPrune().orElse(false));
+    wanted = new FormerJobs(stack, wanted).apply();
     DesiredStack withData =
         new StackData(
                 stack, loaded.binds(), bindSources(), request.directories().isPresent(), disks)

@@ -39,7 +39,7 @@ class ExampleShopKeyTest {
     }
     key.checkout.files.put("backup.env", "RESTIC_PASSWORD=a");
     key.checkout.files.put(
-        ".env", "DB_PASSWORD=b\nCOMPOSE_FILE=compose.replicated.yaml\nCOMPOSE_PROFILES=backup");
+        ".env", "DB_PASSWORD=b\nCOMPOSE_FILE=compose.replicated.yaml\nBACKUP=1h");
     DeployRequest first = key.checkout.request("shop");
     shop.deploy(first);
     shop.disks.settle(shop.world);
@@ -61,7 +61,7 @@ class ExampleShopKeyTest {
                     .withImages(Optional.of(images))))
         .isEmpty();
 
-    assertThat(before).containsKeys("shop_pg", "shop_backup");
+    assertThat(before).containsKeys("shop_pg", "shop_backup-db");
     assertThat(specs()).containsOnlyKeys(before.keySet());
     assertThat(before.keySet().stream().filter(name -> !before.get(name).equals(specs().get(name))))
         .containsExactly("shop_web");

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.deciders.data.DataCopies;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.data.BackupJobs;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.DataWriters;
 import dev.waggle.manager.core.state.data.NodePins;
@@ -16,7 +17,10 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.MountKind;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan.DataLine;
@@ -44,6 +48,7 @@ public final class PlanDataSection {
   private final VolumePins pins;
   private final List<DataLine> lines = new ArrayList<>();
   private final DataNotes notes;
+  private final BackupJobs backups;
 
   private boolean addsPins;
 
@@ -59,6 +64,7 @@ public final class PlanDataSection {
     notes = new DataNotes(after, wanted, new ArrayList<>());
     oldPins = VolumePins.of(before.state());
     pins = VolumePins.of(after.state());
+    backups = BackupJobs.of(after.state());
     Map<String, LocalData> data = new TreeMap<>();
     Map<String, Set<Service>> users = new HashMap<>();
     for (Service service : after.services()) {
@@ -79,6 +85,7 @@ public final class PlanDataSection {
         .filter(one -> one.writable() || pins.isPinned(one))
         .limit(MAX_LINES)
         .forEach(one -> add(one, List.copyOf(users.getOrDefault(one.source(), Set.of()))));
+    addRemote();
     if (addsPins) {
       notes
           .all()
@@ -162,10 +169,50 @@ public final class PlanDataSection {
             Printable.line(nameOf(data)),
             holder.map(Node::displayName),
             users.stream().map(Service::name).toList(),
-            Printable.line(text)));
+            Printable.line(text),
+            backup(data)));
     if (!data.isBind() && holder.isEmpty() && sightings.filter(DataCopies::isNowhere).isPresent()) {
       notes.noteMissing(data, users.getFirst());
     }
+  }
+
+  /** Adds the volumes of file servers and plugins. They have no node, but need a backup, too. */
+  private void addRemote() {
+    Map<String, Set<String>> users = new TreeMap<>();
+    for (Service service : after.services()) {
+      Specs.mounts(service.spec()).stream()
+          .filter(mount -> mount.isWritable() && !mount.driverOption("type").equals("tmpfs"))
+          .filter(
+              mount -> List.of(MountKind.OFF_DISK, MountKind.PLUGIN).contains(MountKind.of(mount)))
+          .flatMap(mount -> mount.source().stream())
+          .forEach(name -> users.computeIfAbsent(name, _ -> new TreeSet<>()).add(service.name()));
+    }
+    users.entrySet().stream()
+        .limit(MAX_LINES)
+        .forEach(volume ->
+            lines.add(
+                new DataLine(
+                    Printable.line(volume.getKey()),
+                    Optional.empty(),
+                    List.copyOf(volume.getValue()),
+                    "its driver keeps it, so it is not pinned",
+                    backup(LocalData.volume(volume.getKey())))));
+  }
+
+  private Optional<String> backup(LocalData data) {
+    List<String> jobs =
+        backups.saving(data).stream()
+            .map(BackupJobs.Saver::service)
+            .map(job -> after.shortName(job.name()) + " (" + schedule(job.spec()) + ")")
+            .toList();
+    return Optional.of(
+        jobs.isEmpty() ? "no backup" : Printable.line("saved by " + Words.names(jobs)));
+  }
+
+  private static String schedule(ServiceSpec job) {
+    return Stopped.is(job)
+        ? "stopped"
+        : job.labelsOrEmpty().getOrDefault(Label.CRON.key(), "no schedule");
   }
 
   /** Names an adopted anonymous volume by service and target, since its own name is random. */
@@ -246,7 +293,10 @@ public final class PlanDataSection {
                 Printable.line(service.name() + ":" + target),
                 Optional.empty(),
                 List.of(service.name()),
-                withData.contains(target) ? text : renewed)));
+                withData.contains(target) ? text : renewed,
+                withData.contains(target)
+                    ? backup(LocalData.volume(AnonymousVolumes.name(service.name(), 1, target)))
+                    : Optional.empty())));
     addsPins |=
         pinned
             && !DataClaims.replicatesItself(service.spec())
