@@ -7,6 +7,7 @@ services:
     environment:
       BACKUP_SERVICE: "{{.Service.Name}}"
       BACKUP_STACK: ${COMPOSE_PROJECT_NAME:-}
+      BACKUP_CAN_COPY: "1" # tells `waggle stack restore` that the job has the command copy
       BACKUP_KEEP: --keep-within 2d --keep-daily 14 --keep-weekly 8 --keep-monthly 12
     secrets: [backup]
     deploy:

@@ -17,6 +17,7 @@ import dev.waggle.cli.policy.ExplainCommand;
 import dev.waggle.cli.policy.SettingsCommand;
 import dev.waggle.cli.site.SiteCommand;
 import dev.waggle.cli.stack.ConfigCommand;
+import dev.waggle.cli.stack.CopyCommand;
 import dev.waggle.cli.stack.DeployCommand;
 import dev.waggle.cli.stack.DockerStackCommand;
 import dev.waggle.cli.stack.DownCommand;
@@ -76,6 +77,7 @@ public final class Waggle {
           LogsCommand.class,
           ExecCommand.class,
           RunCommand.class,
+          CopyCommand.class,
           DockerStackCommand.Ls.class,
           DockerStackCommand.Ps.class,
           DockerStackCommand.Services.class,

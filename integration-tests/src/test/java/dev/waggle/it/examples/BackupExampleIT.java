@@ -75,6 +75,7 @@ class BackupExampleIT {
 
     String before = repositoryAndRows();
     rehearse();
+    copyIntoStaging();
     assertThat(repositoryAndRows()).isEqualTo(before);
     moveToTheReturnedWorker();
     restoreAsDocumented();
@@ -127,16 +128,13 @@ class BackupExampleIT {
     manager.await(PSQL + "-c 'select wait_event from pg_stat_activity'", "PgSleep");
   }
 
+  /** These were the manual's steps in 0.6. */
   private void rehearse() throws IOException {
-    List<String> lines =
-        BackupManual.commands("## Rehearse a restore").stream()
-            .map(line -> line.replace("deploy", "deploy --resolve-image never"))
-            .map(line -> line.replace("exec", "exec -T"))
-            .toList();
-    String id = manager.run(SHOP + lines.get(0) + " | grep postgres.dump | tail -1 | cut -c -8");
-    manager.run(SHOP + lines.get(1));
-    manager.run(SHOP + lines.get(2).replaceFirst("[0-9a-f]{8}$", id));
-    assertThat(manager.run(SHOP + lines.get(3))).contains("1000 rows");
+    String id = manager.run(BACKUP + "list | grep postgres.dump | tail -1 | cut -c -8");
+    manager.run(DEPLOY + " --only db --share-secrets rehearsal");
+    manager.run(BACKUP.replace("--rm", "--stack rehearsal --rm") + "restore " + id);
+    assertThat(manager.run(PSQL.replace("-T", "--stack rehearsal -T") + "-c '" + ORDERS + "'"))
+        .isEqualTo("1000");
     assertThat(manager.run("docker stack services rehearsal"))
         .doesNotContain("rehearsal_app", "rehearsal_backup ", "rehearsal_backup-uploads");
     rehearseTheFiles();
@@ -144,18 +142,35 @@ class BackupExampleIT {
   }
 
   private void rehearseTheFiles() throws IOException {
-    String heading = "### Rehearse the files";
-    Files.writeString(project.resolve("rehearsal.yaml"), BackupManual.block(heading, "name:"));
-    List<String> lines =
-        BackupManual.commands(heading).stream()
-            .map(line -> line.replace("-c rehearsal", "-c compose.override.yaml -c rehearsal"))
-            .map(line -> SHOP + line.replace(" down ", " down --yes "))
-            .toList();
+    Files.writeString(
+        project.resolve("rehearsal.yaml"),
+        "{name: rehearsal, services: {backup-uploads: {volumes: ['restored:/data']}}, volumes: {restored: {}}}");
+    String files = " --stack rehearsal -c compose.yaml -c compose.override.yaml -c rehearsal.yaml ";
+    String run = SHOP + "waggle stack run" + files + "--rm ";
     String id = manager.run(FILES + "list | grep ' /data' | tail -1 | cut -c -8");
-    manager.run(lines.get(0).replaceFirst("[0-9a-f]{8}$", id));
-    assertThat(manager.run(lines.get(1))).contains("photo");
-    assertThat(manager.run(lines.get(2)))
+    manager.run(run + "backup-uploads restore " + id);
+    assertThat(manager.run(run + "--entrypoint ls backup-uploads /data")).contains("photo");
+    assertThat(manager.run(SHOP + "waggle stack down --yes" + files + "-v"))
         .contains("Removed volume rehearsal_data", "Removed volume rehearsal_restored");
+  }
+
+  /** Staging has another database name, user and password, and no keys. */
+  private void copyIntoStaging() throws IOException {
+    Files.writeString(project.resolve("db_password.staging"), "other");
+    Files.writeString(
+        project.resolve("compose.staging.yaml"),
+        "services: {db: {environment: {POSTGRES_DB: stage, POSTGRES_USER: tester}}}");
+    manager.run(DEPLOY + " --env staging");
+    manager.run(
+        SHOP + BackupManual.commands("## Copy production into staging").getFirst() + " --yes");
+
+    String exec = SHOP + "waggle stack exec --env staging -T ";
+    assertThat(manager.run(exec + "db psql -U tester -qAt stage -c '" + ORDERS + "'"))
+        .isEqualTo("1000");
+    assertThat(manager.run(exec + "app cat /uploads/photo")).isEqualTo("cat");
+    assertThat(manager.run("docker service ls; docker secret ls"))
+        .doesNotContain("-run-", "staging_backup");
+    manager.run(SHOP + "waggle stack down --yes --env staging -v");
   }
 
   private void loseTheWorker() {

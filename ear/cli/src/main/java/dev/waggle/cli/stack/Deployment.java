@@ -98,7 +98,7 @@ public record Deployment(
       return exit;
     }
     if (goesBack(deployed, onFailure)) {
-      new Deployment(stack, options, api.forRollback(), terminal, logins)
+      new Deployment(stack, options, api.renewed(), terminal, logins)
           .undo(deployed.revision(), onFailure.always);
     } else {
       terminal.printErr(

@@ -13,6 +13,9 @@ public final class OneOff {
   /** The stack of a job that was made from the Compose files. Its service need not exist. */
   public static final String STACK = SERVICE + ".stack";
 
+  /** The stack into which the job copies a backup. It has that stack's DNS names. */
+  public static final String INTO = SERVICE + ".into";
+
   /** Present if the job needs no client while it runs. */
   public static final String DETACHED = SERVICE + ".detached";
 

@@ -36,6 +36,16 @@ public record RunRequest(
     env = Copies.of(env);
   }
 
+  /** A run of the service with these arguments, and without input. */
+  public static RunRequest of(String service, String... command) {
+    return RunRequestBuilder.builder()
+        .service(service)
+        .command(List.of(command))
+        .entrypoint(List.of())
+        .env(List.of())
+        .build();
+  }
+
   @Override
   public String toString() {
     return "RunRequest[" + service + "]"; // the rest may hold secrets

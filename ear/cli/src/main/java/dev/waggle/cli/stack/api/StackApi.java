@@ -298,8 +298,8 @@ public final class StackApi {
     deadline.awaitNextPoll();
   }
 
-  /** Returns a client with a new deadline and no record of the failed deploy's write. */
-  public StackApi forRollback() {
+  /** Returns a client with a new deadline and no record of an earlier write. */
+  public StackApi renewed() {
     StackApi next = new StackApi(connection, terminal, polling, timeout);
     next.hasConnected = true;
     return next;

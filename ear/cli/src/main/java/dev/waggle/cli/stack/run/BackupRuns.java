@@ -7,8 +7,8 @@ import dev.waggle.cli.command.Terminal;
 import dev.waggle.cli.stack.api.Polling;
 import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.json.EngineJson;
+import dev.waggle.model.stack.CopyRequest;
 import dev.waggle.model.stack.RunRequest;
-import dev.waggle.model.stack.RunRequestBuilder;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -40,12 +40,7 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
 
   /** A run of the service with these arguments, and without input. */
   public static RunRequest request(String service, String... command) {
-    return RunRequestBuilder.builder()
-        .service(service)
-        .command(List.of(command))
-        .entrypoint(List.of())
-        .env(List.of())
-        .build();
+    return RunRequest.of(service, command);
   }
 
   /** Shows the run's output, and returns its exit status. */
@@ -72,6 +67,17 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
     return all.stream()
         .filter(one -> !one.isIncomplete() && !marked.contains(one.id()))
         .max(Comparator.comparing(Snapshot::takenAt));
+  }
+
+  /** Loads a snapshot of the job into another stack, and returns the exit status. */
+  public int copy(String target, CopyRequest copy, String job, String snapshot) {
+    return new OneOffRun(
+            request(job),
+            name -> api.plan(target, "restore/run", new CopyRequest.Run(name, copy, job, snapshot)),
+            api,
+            terminal,
+            polling)
+        .run(terminal);
   }
 
   /** Reads the whole snapshot, and fails unless all of it has its checksums. */

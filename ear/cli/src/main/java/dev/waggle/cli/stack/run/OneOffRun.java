@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** One run, in the order that loses no byte: create, attach, start, wait, remove. */
 final class OneOffRun {
@@ -37,7 +38,7 @@ final class OneOffRun {
   private static final int MAX_BLOCKED_POLLS = 200;
 
   private final RunRequest request;
-  private final RunSource.Chosen source;
+  private final Consumer<String> create;
   private final StackApi api;
   private final Terminal terminal;
   private final Polling polling;
@@ -58,8 +59,20 @@ final class OneOffRun {
       StackApi api,
       Terminal terminal,
       Polling polling) {
+    this(request, name -> create(name, request, source, api), api, terminal, polling);
+  }
+
+  /**
+   * @param create has the leader create the job of that name
+   */
+  OneOffRun(
+      RunRequest request,
+      Consumer<String> create,
+      StackApi api,
+      Terminal terminal,
+      Polling polling) {
     this.request = request;
-    this.source = source;
+    this.create = create;
     this.api = api;
     this.terminal = terminal;
     this.polling = polling;
@@ -79,7 +92,7 @@ final class OneOffRun {
     Runtime.getRuntime().addShutdownHook(onSignal);
     boolean detached = false;
     try {
-      create();
+      create.accept(name);
       Task ready = await(TaskState.READY);
       if (!request.detach()) {
         return runAttached(ready, streams);
@@ -109,12 +122,15 @@ final class OneOffRun {
     }
   }
 
-  private void create() {
+  private static void create(
+      String name, RunRequest request, RunSource.Chosen source, StackApi api) {
     source
         .project()
         .ifPresentOrElse(
             project -> api.createRun(source.stack(), new FileRunRequest(name, request, project)),
-            () -> api.call("POST", route("create"), EngineJson.api().toJson(request)));
+            () ->
+                api.call(
+                    "POST", Paths.RUNS + "/" + name + "/create", EngineJson.api().toJson(request)));
   }
 
   private String route(String action) {

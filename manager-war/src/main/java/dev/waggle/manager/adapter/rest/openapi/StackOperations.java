@@ -5,6 +5,8 @@ import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteStatus;
+import dev.waggle.model.stack.CopyPlan;
+import dev.waggle.model.stack.CopyRequest;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.FileRunRequest;
 import dev.waggle.model.stack.KeptNames;
@@ -213,6 +215,24 @@ final class StackOperations {
         .takes(FileRunRequest.class)
         .mayAnswer(400, REFUSED)
         .mayAnswer(409, "It would start a second server on data in use, or miss its data.")
+        .answers(StacksResource.CreatedRun.class);
+    api.post(
+            STACK + "restore/plan",
+            "planCopy",
+            "Says what the backups of another stack would replace in this one, and what would stop.")
+        .takes(CopyRequest.class)
+        .answers(CopyPlan.class);
+    api.post(
+            STACK + "restore",
+            "stopForCopy",
+            "Stops those services, as a reset does. Only a start that names them ends that.")
+        .takes(CopyRequest.class)
+        .answers(CopyPlan.class);
+    api.post(
+            STACK + "restore/run",
+            "createCopyRun",
+            "Creates the one-off job that loads a snapshot of the other stack into this one.")
+        .takes(CopyRequest.Run.class)
         .answers(StacksResource.CreatedRun.class);
     api.post(
             RUN + "start/{id}",

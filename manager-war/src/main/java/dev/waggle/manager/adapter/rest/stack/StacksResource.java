@@ -4,6 +4,7 @@ import dev.waggle.compose.LoadedStack;
 import dev.waggle.manager.adapter.rest.QueryFlag;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
+import dev.waggle.manager.core.commands.data.copy.BackupCopy;
 import dev.waggle.manager.core.commands.data.deploy.OwnFiles;
 import dev.waggle.manager.core.commands.stack.LogDeletion;
 import dev.waggle.manager.core.commands.stack.RestoredImages;
@@ -24,6 +25,8 @@ import dev.waggle.manager.core.reading.site.SiteSource;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.stack.CopyPlan;
+import dev.waggle.model.stack.CopyRequest;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.FileRunRequest;
 import dev.waggle.model.stack.KeptNames;
@@ -210,21 +213,53 @@ public class StacksResource {
   private ServiceNames submit(StackSwitch verb, String name, byte[] body) {
     ServiceNames names = Fields.strict(body, ServiceNames.class);
     if (verb != StackSwitch.START) {
-      Stack stack = existing(name);
-      OwnFiles.requireConsent(
-          stack,
-          names,
-          () ->
-              loads
-                  .run(() -> StackFiles.deployedFiles(stack), StacksResource::busy)
-                  .map(LoadedStack::binds)
-                  .orElse(List.of()),
-          disks);
+      requireFilesConsent(name, names);
     }
 
     sites.askBefore(name, true);
     String chosen = proposals.submit(verb.command(name, names));
     return new ServiceNames(chosen.isEmpty() ? List.of() : List.of(chosen.split(" ", -1)));
+  }
+
+  private void requireFilesConsent(String name, ServiceNames names) {
+    Stack stack = existing(name);
+    OwnFiles.requireConsent(
+        stack,
+        names,
+        () ->
+            loads
+                .run(() -> StackFiles.deployedFiles(stack), StacksResource::busy)
+                .map(LoadedStack::binds)
+                .orElse(List.of()),
+        disks);
+  }
+
+  @POST
+  @Path("restore/plan")
+  public CopyPlan planCopy(@PathParam("stack") String name, byte[] body) {
+    CopyRequest request = Fields.strict(body, CopyRequest.class);
+    CopyPlan plan = new BackupCopy(proposals.read(), name, request).plan();
+    requireFilesConsent(
+        name,
+        new ServiceNames(List.of(), Optional.of(request.useData()), Optional.of(plan.stopped())));
+    return plan;
+  }
+
+  @POST
+  @Path("restore")
+  public CopyPlan stopForCopy(@PathParam("stack") String name, byte[] body) {
+    CopyPlan plan = planCopy(name, body);
+    sites.askBefore(name, true);
+    proposals.submit(BackupCopy.stop(name, Fields.strict(body, CopyRequest.class)));
+    return plan;
+  }
+
+  @POST
+  @Path("restore/run")
+  public CreatedRun runCopy(@PathParam("stack") String name, byte[] body) {
+    return new CreatedRun(
+        proposals.submit(BackupCopy.run(name, Fields.strict(body, CopyRequest.Run.class))),
+        List.of());
   }
 
   @DELETE

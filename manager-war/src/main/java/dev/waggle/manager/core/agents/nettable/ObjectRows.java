@@ -254,7 +254,8 @@ final class ObjectRows {
   private static Optional<String> stackOf(ClusterState state, Service service) {
     Map<String, String> labels = service.spec().labelsOrEmpty();
     return service.isOneOff()
-        ? OneOff.stack(labels)
+        ? Optional.ofNullable(labels.get(OneOff.INTO))
+            .or(() -> OneOff.stack(labels))
             .or(() ->
                 state.serviceNamed(labels.getOrDefault(OneOff.SERVICE, "")).flatMap(Service::stack))
         : service.stack();

@@ -84,6 +84,13 @@ public final class OneOffCommands {
         .map(DataSearch::queryFor);
   }
 
+  /** The runs that copy another stack's backup into this one. */
+  public static List<Service> runsInto(ClusterState state, String stack) {
+    return state.services().stream()
+        .filter(one -> one.isOneOff() && stack.equals(one.spec().labelsOrEmpty().get(OneOff.INTO)))
+        .toList();
+  }
+
   /** Makes the creation of a job safe to repeat. */
   public static Command<ServiceId> once(String name, Command<ServiceId> create) {
     return Command.of(

@@ -1,10 +1,12 @@
 package dev.waggle.manager.core.commands.stackkey;
 
 import dev.waggle.manager.core.commands.data.deploy.FirstProtection;
+import dev.waggle.manager.core.commands.service.OneOffCommands;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.StackKey;
 import dev.waggle.manager.core.state.decision.Verdict;
 import java.util.List;
@@ -43,6 +45,12 @@ public record KeyRule<R>(Guard guard, Command<R> command) implements Command<R> 
     runsNewCode |= new ObjectChanges(own, refusals).check();
     if (runsNewCode) {
       StackReach.requireNoRoot(before);
+      // A task on the volume could lead that run to write its secret there.
+      if (!OneOffCommands.runsInto(draft.state(), key.stack()).isEmpty()) {
+        throw RejectedException.badParameter(
+            "an administrator is restoring data into %s: try again when that has ended"
+                .formatted(key.stack()));
+      }
     }
     refusals.throwIfAny();
     return Verdict.accepted(result);

@@ -83,7 +83,7 @@ public record OneOffSpec(ClusterState state, Service service, RunRequest request
 
   private Map<String, String> labels() {
     Map<String, String> labels = new TreeMap<>(service.spec().labelsOrEmpty());
-    Set<String> kept = new HashSet<>();
+    Set<String> kept = new HashSet<>(Set.of(OneOff.INTO));
     service.policies().run().ifPresent(_ -> kept.add(Label.RUN.key()));
     if (isFromFile() && service.policies().pinned()) {
       // No deployed service may pin this data yet, and the next run or deploy must find it.

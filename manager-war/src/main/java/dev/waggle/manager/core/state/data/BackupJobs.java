@@ -23,10 +23,12 @@ public final class BackupJobs {
   /**
    * A job with what it saves.
    *
+   * @param called the service that the job connects to: the server, or its proxy
    * @param server the service that has the database's files; empty for a files job, and for a
    *     database outside the swarm
    */
-  public record Saver(Service service, BackupJob job, Optional<Service> server) {
+  public record Saver(
+      Service service, BackupJob job, Optional<Service> called, Optional<Service> server) {
 
     /** The volume or path that a files job saves, also one on a file server. */
     public Optional<String> source() {
@@ -50,8 +52,11 @@ public final class BackupJobs {
     List<Saver> all = new ArrayList<>();
     for (Service service : state.services()) {
       BackupJob.of(service.spec())
-          .map(job ->
-              new Saver(service, job, job.server().flatMap(name -> server(state, service, name))))
+          .map(job -> {
+            Optional<Service> called = job.server().flatMap(name -> called(state, service, name));
+            return new Saver(
+                service, job, called, called.map(one -> clusterBehind(state, one).orElse(one)));
+          })
           .ifPresent(all::add);
     }
     all.sort(Comparator.comparing(saver -> saver.service().name()));
@@ -69,11 +74,10 @@ public final class BackupJobs {
   }
 
   /** Resolves the name as the job does: its own stack comes first. */
-  private static Optional<Service> server(ClusterState state, Service job, String name) {
+  private static Optional<Service> called(ClusterState state, Service job, String name) {
     return neighbors(state, job)
         .filter(other -> other.name().equals(name) || hasAlias(other, name, networks(job)))
-        .min(Comparator.comparing(other -> !other.stack().equals(job.stack())))
-        .map(called -> clusterBehind(state, called).orElse(called));
+        .min(Comparator.comparing(other -> !other.stack().equals(job.stack())));
   }
 
   /** The proxy of the replicated database has no files. Its stack has the members. */

@@ -76,6 +76,7 @@ class RoutesTest {
       POST   /waggle/v1/stacks/x/stop             administrator L
       POST   /waggle/v1/stacks/x/start            administrator L
       POST   /waggle/v1/stacks/x/restart          administrator L
+      POST   /waggle/v1/stacks/x/restore/run      administrator L
       GET    /waggle/v1/stacks/x/progress         administrator L
       POST   /waggle/v1/stacks/x/rollback/plan    administrator L
       POST   /waggle/v1/apply                     administrator L

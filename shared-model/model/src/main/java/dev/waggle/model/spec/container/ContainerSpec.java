@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The spec of a task's container. */
 @RecordBuilder
@@ -77,6 +78,16 @@ public record ContainerSpec(
     return env.orElse(List.of()).reversed().stream()
         .filter(entry -> entry.startsWith(name + "="))
         .map(entry -> entry.substring(name.length() + 1))
+        .findFirst();
+  }
+
+  /** The secret that the container sees at this path. */
+  public Optional<SecretReference> secretAt(String path) {
+    return secretsOrEmpty().stream()
+        .filter(used ->
+            used.file().flatMap(FileTarget::name).stream()
+                .flatMap(name -> Stream.of(name, "/run/secrets/" + name))
+                .anyMatch(path::equals))
         .findFirst();
   }
 

@@ -16,4 +16,8 @@ public record VolumeOptions(
   public VolumeOptions {
     labels = labels.map(Copies::of);
   }
+
+  public VolumeOptions withSubpath(Optional<String> path) {
+    return new VolumeOptions(noCopy, labels, path, driverConfig, extra);
+  }
 }

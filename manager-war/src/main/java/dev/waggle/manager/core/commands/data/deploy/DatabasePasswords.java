@@ -9,11 +9,9 @@ import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.container.ContainerSpec;
-import dev.waggle.model.spec.container.FileTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The official images of databases read their passwords only when they create the data. */
 record DatabasePasswords(Stack before, Stack after, DataScan dataScan) {
@@ -85,12 +83,8 @@ record DatabasePasswords(Stack before, Stack after, DataScan dataScan) {
   }
 
   private static Optional<String> read(Stack stack, ContainerSpec container, String path) {
-    return container.secretsOrEmpty().stream()
-        .filter(used ->
-            used.file().flatMap(FileTarget::name).stream()
-                .flatMap(name -> Stream.of(name, "/run/secrets/" + name))
-                .anyMatch(path::equals))
-        .findFirst()
+    return container
+        .secretAt(path)
         .flatMap(used -> used.secretId().map(SecretId::new))
         .flatMap(id -> stack.state().secrets().get(id))
         .flatMap(secret -> secret.spec().data())
