@@ -111,7 +111,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Nodes of {{ $labels.job }} that are not Ready: {{ $value }}"
-          description: "See docker node ls. Start them, or remove them."
+          description: "See docker node ls, and start them. If one is lost for good, waggle volume recover --node NODE restores its data, and removes it."
       # A node renews its certificate when a fifth of the validity is left, at the latest.
       # Certificates are dated back by a day.
       - alert: WaggleCertificateNotRenewed

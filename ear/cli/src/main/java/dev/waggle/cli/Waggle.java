@@ -34,6 +34,7 @@ import dev.waggle.cli.stack.values.EnvCommands;
 import dev.waggle.cli.top.TopCommand;
 import dev.waggle.cli.up.UpCommand;
 import dev.waggle.cli.volume.MoveCommand;
+import dev.waggle.cli.volume.RecoverCommand;
 import dev.waggle.cli.volume.RemoveCommand;
 import dev.waggle.cli.volume.ResetCommand;
 import dev.waggle.cli.volume.ReuseCommand;
@@ -87,6 +88,7 @@ public final class Waggle {
           VolumeCommand.class,
           MoveCommand.class,
           RemoveCommand.class,
+          RecoverCommand.class,
           ResetCommand.class,
           ReuseCommand.class,
           ImageCommands.Add.class,

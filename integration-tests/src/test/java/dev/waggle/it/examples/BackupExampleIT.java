@@ -194,21 +194,22 @@ class BackupExampleIT {
 
   private void restoreAsDocumented() throws IOException {
     loseTheWorker();
-    for (String line : BackupManual.commands("### When a machine is lost")) {
-      if (line.startsWith("waggle stack start")) {
-        assertThat(manager.run("docker service ls -f name=shop_app")).contains("0/0");
-      }
-      String typed =
-          line.replace("reset", "reset --yes")
-              .replace("host3", example.hosts().name(WORKER))
-              .replace(" web", " app");
-      // The only node that is left has the old copies of the moves.
-      manager
-          .run(SHOP + typed)
-          .lines()
-          .filter(advice -> advice.startsWith("  waggle volume rm"))
-          .forEach(removal -> manager.run(removal + " --yes"));
+    String recover =
+        BackupManual.commands("### When a machine is lost")
+            .getFirst()
+            .replace("host3", example.hosts().name(WORKER));
+    // The only node that is left has the old copies of the moves.
+    for (int volumes = 0; volumes < 2; volumes++) {
+      String refusal = manager.run(1, recover + " --yes");
+      assertThat(refusal).contains("has an old copy");
+      manager.run(refusal.split("\"", -1)[1] + " --yes");
     }
+    assertThat(manager.run(1, recover)).contains("snapshot of", "confirm with --yes");
+    assertThat(manager.run(recover + " --yes"))
+        .contains("shop_data is restored", "shop_uploads is restored", "is removed");
+    manager.run(APP + "touch /uploads/later");
+    manager.run(recover + " --yes");
+    manager.run(APP + "rm /uploads/later");
     assertThat(sql(ORDERS)).isEqualTo("1000");
     assertThat(manager.run(APP + "cat /uploads/photo")).isEqualTo("cat");
   }

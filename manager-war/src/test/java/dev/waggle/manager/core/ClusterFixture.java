@@ -65,6 +65,7 @@ public final class ClusterFixture implements Clusters.Part {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .withFormat(format));
   }

@@ -442,6 +442,7 @@ class EngineJsonTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     Cluster cluster =
         API.fromJson(

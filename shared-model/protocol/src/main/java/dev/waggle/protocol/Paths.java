@@ -82,6 +82,7 @@ public final class Paths {
   public static final String VOLUME_REMOVAL = LOCAL_DATA + "/removal";
   public static final String VOLUME_RESET = LOCAL_DATA + "/reset";
   public static final String NODE_RESET = LOCAL_DATA + "/node-reset";
+  public static final String RECOVERY = LOCAL_DATA + "/recovery";
   public static final String VOLUME_REUSE = LOCAL_DATA + "/reuse";
   public static final String VOLUME_MOVE = V1 + "/volume-move";
   public static final String VOLUME_MOVE_CHANGES = VOLUME_MOVE + "/changes";

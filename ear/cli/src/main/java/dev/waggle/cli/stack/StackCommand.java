@@ -68,7 +68,7 @@ public abstract class StackCommand extends SwarmCommand {
     throw failure;
   }
 
-  abstract static class WithTimeout extends StackCommand {
+  public abstract static class WithTimeout extends StackCommand {
     @Option(names = "--timeout", paramLabel = "DURATION")
     void timeout(String text) {
       timeout = text;

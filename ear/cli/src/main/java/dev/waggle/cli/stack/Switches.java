@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Has the leader stop or start services, and follows that to its end. */
-record Switches(String stack, StackApi api, Terminal terminal, List<String> useData) {
+public record Switches(String stack, StackApi api, Terminal terminal, List<String> useData) {
   /** About three seconds, so that a task that ends at once is not taken for started. */
   private static final int STEADY_POLLS = 6;
 
@@ -73,33 +73,13 @@ record Switches(String stack, StackApi api, Terminal terminal, List<String> useD
    * @param verb {@code start} or {@code restart}
    */
   int start(String verb, List<String> names) {
-    List<UpdateStatus> earlier =
-        services().stream().flatMap(one -> one.updateStatus().stream()).toList();
+    List<UpdateStatus> earlier = updates();
     // After a paused update all replicas start with a spec that has never worked.
     boolean isUnproved =
         api.newestRevision(stack).filter(newest -> newest.state() != Rollout.CONVERGED).isPresent();
     List<String> chosen = send(verb, names, Optional.empty());
-    List<Part> parts = follow(chosen, false);
-    warnOfTheRest(chosen);
-    if (parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
-      new RolloutFollower(api, terminal, terminal::print).printFailures(stack, parts);
+    if (!awaitStart(names, chosen, earlier)) {
       return Exit.FAILED;
-    }
-    if (parts.stream().anyMatch(part -> part.has(Reason.STOPPED))) {
-      throw new Failure(Exit.UNKNOWN, "somebody has stopped the stack again: see waggle stack ps");
-    }
-    if (parts.size() < chosen.size()) {
-      throw new Failure(Exit.UNKNOWN, "somebody has removed a service: see waggle stack ps");
-    }
-    for (Part part : parts) {
-      if (part.has(Reason.NODE_AWAY) && part.ready() == 0 && names.contains(part.name())) {
-        throw new Failure(Exit.UNKNOWN, part.name() + " goes on when its node is back");
-      }
-    }
-    for (Service service : services()) {
-      if (chosen.contains(service.name()) && hasFailed(service, earlier)) {
-        return Exit.FAILED;
-      }
     }
     Optional<StackStatus> status = api.status(stack);
     long revision = status.map(StackStatus::revision).orElse(0L);
@@ -118,6 +98,41 @@ record Switches(String stack, StackApi api, Terminal terminal, List<String> useD
     boolean isPartial =
         names.isEmpty() && services().stream().anyMatch(one -> Stopped.isByReset(one.spec()));
     return exit == Exit.DONE && isPartial ? Exit.FAILED : exit;
+  }
+
+  /** Follows services that the leader has started by itself. */
+  public static int awaitStart(String stack, StackApi api, Terminal terminal, List<String> names) {
+    Switches switches = new Switches(stack, api, terminal, List.of());
+    List<UpdateStatus> earlier = switches.updates();
+    api.startTimeout();
+    return switches.awaitStart(names, names, earlier) ? Exit.DONE : Exit.FAILED;
+  }
+
+  private List<UpdateStatus> updates() {
+    return services().stream().flatMap(one -> one.updateStatus().stream()).toList();
+  }
+
+  /** False if one of the chosen services has failed. */
+  private boolean awaitStart(List<String> names, List<String> chosen, List<UpdateStatus> earlier) {
+    List<Part> parts = follow(chosen, false);
+    warnOfTheRest(chosen);
+    if (parts.stream().anyMatch(part -> part.state() == Rollout.FAILED)) {
+      new RolloutFollower(api, terminal, terminal::print).printFailures(stack, parts);
+      return false;
+    }
+    if (parts.stream().anyMatch(part -> part.has(Reason.STOPPED))) {
+      throw new Failure(Exit.UNKNOWN, "somebody has stopped the stack again: see waggle stack ps");
+    }
+    if (parts.size() < chosen.size()) {
+      throw new Failure(Exit.UNKNOWN, "somebody has removed a service: see waggle stack ps");
+    }
+    for (Part part : parts) {
+      if (part.has(Reason.NODE_AWAY) && part.ready() == 0 && names.contains(part.name())) {
+        throw new Failure(Exit.UNKNOWN, part.name() + " goes on when its node is back");
+      }
+    }
+    return services().stream()
+        .noneMatch(service -> chosen.contains(service.name()) && hasFailed(service, earlier));
   }
 
   /** Names the trouble that the command does not wait for. */

@@ -148,11 +148,20 @@ public final class ResetCommand extends DataCommand {
               + ": a member of a cluster copies its data from the others.");
     }
     lines.addAll(startsForRestore(done));
-    lines.add(
-        (lacksMembers(done)
-                ? "Restore only if all members are lost, and each is reset"
-                : refilled.isEmpty() ? "Restore it now" : "Restore the other data now")
-            + (jobs.isEmpty() ? "." : ". With a job of the backup example:"));
+    List<VolumeReset> unsaved =
+        done.stream().filter(one -> one.jobs().isEmpty() && !refilled.contains(one)).toList();
+    if (!unsaved.isEmpty()) {
+      lines.add(
+          "No backup job saves " + names(unsaved) + ". If you have another backup, restore that.");
+    }
+    if (!jobs.isEmpty()) {
+      lines.add(
+          lacksMembers(done)
+              ? "Restore only if all members are lost, and each is reset:"
+              : refilled.isEmpty() && unsaved.isEmpty()
+                  ? "Restore it now:"
+                  : "Restore the other data now:");
+    }
     for (Affected job : jobs) {
       job.stack()
           .ifPresent(stack ->

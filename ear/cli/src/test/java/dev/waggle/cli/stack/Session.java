@@ -40,6 +40,8 @@ public final class Session {
   public final List<String> requests = new CopyOnWriteArrayList<>();
   public final List<String> targets = new CopyOnWriteArrayList<>();
   public String stack = "shop";
+  public String group = "stack";
+  public int refusesAfter = Integer.MAX_VALUE;
   public String input = "";
   public boolean onTerminal;
   Duration pause = Duration.ofMillis(1);
@@ -92,7 +94,7 @@ public final class Session {
           Waggle.run(
               new Invocation(
                   Map.of(),
-                  List.of(("stack " + line).split(" ")),
+                  List.of((group + " " + line).split(" ")),
                   Typed.caller(project, home, environment),
                   new Terminal(
                       new ByteArrayInputStream(input.getBytes(UTF_8)),
@@ -127,6 +129,9 @@ public final class Session {
       requests.add(request.split(" ", 2)[0] + " " + route);
     }
     sent(route).add(request.split("\r\n\r\n", 2)[1]);
+    if (requests.size() > refusesAfter) {
+      return error(400, "cut off");
+    }
     List<String> all = answers.getOrDefault(route, List.of(error(404, "page not found")));
     return all.get(Math.min(sent(route).size(), all.size()) - 1);
   }

@@ -56,6 +56,13 @@ class DataCommandTest {
   }
 
   @Test
+  void a_reset_advises_no_restore_without_a_backup_job() {
+    assertThat(type("reset -y shop_data", 0, RESET.replaceFirst("\"Jobs\":.*]", "\"Jobs\":[]")))
+        .contains("No backup job saves shop_data.")
+        .doesNotContain("stack run", "Restore it now");
+  }
+
+  @Test
   void a_reset_asks_and_says_how_to_start_a_stopped_database() {
     assertThat(type("reset shop_data", 1, RESET)).contains("--yes");
     assertThat(type("reset shop_data -y", 0, RESET)).doesNotContain("service scale");

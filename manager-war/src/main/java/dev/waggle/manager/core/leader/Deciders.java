@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.allocate.Allocator;
 import dev.waggle.manager.core.deciders.csi.VolumeReconciler;
 import dev.waggle.manager.core.deciders.data.DataHints;
 import dev.waggle.manager.core.deciders.image.ImageReaper;
+import dev.waggle.manager.core.deciders.oneoff.Recoverer;
 import dev.waggle.manager.core.deciders.oneoff.Verifier;
 import dev.waggle.manager.core.deciders.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
@@ -65,6 +66,7 @@ public final class Deciders {
                 new Autoscaler(dispatcher.usage()),
                 new ManualRuns(),
                 new Verifier(),
+                new Recoverer(),
                 new OneOffReaper()));
     pausable.addAll(
         taskDeciders(

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param stopped the services that would meet the empty data. A scheduled job is suspended
  * @param servers the services that run on it, so that a restore can reach it
  * @param stoppedServers those of {@code stopped} that a restore goes through
- * @param jobs the scheduled jobs that may be able to restore it
+ * @param jobs the backup jobs that save it
  * @param oldCopies the other nodes that have an old copy. No task starts there until it is deleted
  */
 public record VolumeReset(

@@ -1,5 +1,6 @@
 package dev.waggle.model.object;
 
+import dev.waggle.model.api.Recovery;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.AnswerForm;
@@ -86,6 +87,7 @@ public record Cluster(
    * @param removedStacks the newest first
    * @param leftData the data of removed nodes, the latest first
    * @param deletedLogs the newest first
+   * @param recoveries those of lost nodes, the latest first
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -108,7 +110,8 @@ public record Cluster(
       Optional<Restoration> restoration,
       Optional<List<RemovedStack>> removedStacks,
       Optional<List<LeftData>> leftData,
-      Optional<List<DeletedLogs>> deletedLogs)
+      Optional<List<DeletedLogs>> deletedLogs,
+      Optional<List<Recovery>> recoveries)
       implements ClusterBookkeepingBuilder.With {
     public Bookkeeping {
       removedNodes = Copies.of(removedNodes);

@@ -24,6 +24,10 @@ public final class DataCommands {
     return "waggle volume reset --node " + ShellWord.quoted(node);
   }
 
+  public static String recover(String node) {
+    return "waggle volume recover --node " + ShellWord.quoted(node);
+  }
+
   public static String reuse(String name) {
     return "waggle volume reuse " + ShellWord.quoted(name);
   }

@@ -82,6 +82,20 @@ public final class Stopped {
     return stopped.withLabels(labels);
   }
 
+  /**
+   * Ends the stop for this data. The service starts unless it waits for other data.
+   *
+   * @param stays whether a person had stopped it before the reset
+   */
+  public static ServiceSpec release(ServiceSpec spec, String data, boolean stays) {
+    if (!isByReset(spec)) {
+      return spec;
+    }
+    List<String> left = resetData(spec).stream().filter(one -> !one.equals(data)).toList();
+    ServiceSpec started = start(spec);
+    return !left.isEmpty() ? stopForReset(started, left) : stays ? stop(started) : started;
+  }
+
   /** Stops a job without a schedule for as long as the services that it belongs to are stopped. */
   public static ServiceSpec defer(ServiceSpec job) {
     Map<String, String> labels = new TreeMap<>(job.labelsOrEmpty());

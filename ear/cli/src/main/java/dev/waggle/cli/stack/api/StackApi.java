@@ -252,6 +252,22 @@ public final class StackApi {
     return EngineJson.api().fromJson(body(send("POST", path(stack, route), json, true)), answer);
   }
 
+  /** Sends a write that is safe to repeat, and has no answer. */
+  public void write(String path, Object request) {
+    body(send("POST", path, EngineJson.api().toJson(request), true));
+  }
+
+  /** Starts the timeout for a change that the leader has made by itself. */
+  public void startTimeout() {
+    mayHaveWritten = true;
+    deadline = polling.start(timeout);
+    timeoutEnd = deadline;
+  }
+
+  public Duration timeout() {
+    return timeout;
+  }
+
   /** Returns the refusal, if any. What is gone already counts as deleted. */
   public Optional<String> delete(String path) {
     deadline = polling.start(GET_TIMEOUT);

@@ -10,6 +10,7 @@ import dev.waggle.model.site.Rule;
 import dev.waggle.model.site.SiteCheck;
 import dev.waggle.model.site.SiteCheck.Outcome;
 import dev.waggle.model.site.SiteStatus;
+import dev.waggle.model.stack.StackStatus;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,22 @@ public record SiteFollower(StackApi api, Terminal terminal, Consumer<String> pro
    * @param started the services that this command has started or restarted
    */
   public int follow(String stack, long revision, boolean changed, List<String> started) {
+    return report(await(stack, revision, changed, started));
+  }
+
+  /**
+   * Fails for each site that is down, also if the started services are not known to be the cause.
+   */
+  public int requireUp(String stack, List<String> started) {
+    long revision = api.status(stack).map(StackStatus::revision).orElse(0L);
+    SiteCheck check = await(stack, revision, false, started);
+    int exit = report(check);
+    return check.sites().stream().anyMatch(one -> one.site().state() == SiteStatus.State.DOWN)
+        ? Exit.FAILED
+        : exit;
+  }
+
+  private SiteCheck await(String stack, long revision, boolean changed, List<String> started) {
     var request =
         new SiteCheck.Request(
             revision,
@@ -39,7 +56,7 @@ public record SiteFollower(StackApi api, Terminal terminal, Consumer<String> pro
       SiteCheck check = api.checkSites(stack, request);
       List<SiteStatus> pending = check.with(Outcome.PENDING);
       if (pending.isEmpty()) {
-        return report(check);
+        return check;
       }
       for (SiteStatus site : pending) {
         boolean isDown = site.state() == SiteStatus.State.DOWN || site.cause().isPresent();

@@ -23,6 +23,7 @@ import dev.waggle.model.api.ClientSummary;
 import dev.waggle.model.api.KeyGrant;
 import dev.waggle.model.api.KeyRequest;
 import dev.waggle.model.api.NodeReset;
+import dev.waggle.model.api.Recovery;
 import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
@@ -264,6 +265,22 @@ final class WaggleOperations {
         .text("pins", "The value from the plan.")
         .mayAnswer(409, "As for the plan, or the pins have changed since.")
         .answers(NodeReset.class);
+    api.get(
+            Paths.RECOVERY,
+            "getRecovery",
+            "Plans the recovery of a lost node's data, or says how far it has come.")
+        .text("node", "The node's name or id.")
+        .mayAnswer(409, "The node is not Down, or some of its data could not come back.")
+        .answers(Recovery.class);
+    api.post(
+            Paths.RECOVERY,
+            "recoverNode",
+            "Gives up all pins of a lost node, restores these snapshots, and starts the services. A repeat tries failed restores again.")
+        .takes(Recovery.Request.class)
+        .mayAnswer(
+            409,
+            "As for the plan, or the plan has changed, or data without a snapshot is not named.")
+        .answersNothing(204);
     api.post(
             Paths.VOLUME_REUSE, "reuseVolume", "Lets tasks start on the old copy that has the pin.")
         .text("name", name)

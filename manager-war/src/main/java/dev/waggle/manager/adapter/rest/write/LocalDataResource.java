@@ -5,10 +5,12 @@ import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.commands.data.reset.CopyCommands;
 import dev.waggle.manager.core.commands.data.reset.DataReset;
 import dev.waggle.manager.core.commands.data.reset.LostNodeReset;
+import dev.waggle.manager.core.commands.data.reset.NodeRecovery;
 import dev.waggle.manager.core.deciders.data.DataCleaner;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.api.NodeReset;
+import dev.waggle.model.api.Recovery;
 import dev.waggle.model.api.VolumeRemoval;
 import dev.waggle.model.api.VolumeReset;
 import dev.waggle.protocol.Paths;
@@ -21,7 +23,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 
-/** Removes, resets and reuses the data on the nodes' own disks. A GET only plans. */
+/** Removes, resets, recovers and reuses the data on the nodes' own disks. A GET only plans. */
 @RestResource
 @Path(Paths.LOCAL_DATA)
 public class LocalDataResource {
@@ -86,6 +88,19 @@ public class LocalDataResource {
       @QueryParam("node") @DefaultValue("") String node,
       @QueryParam("pins") @DefaultValue("") String pins) {
     return proposals.submit(LostNodeReset.command(node, pins));
+  }
+
+  @GET
+  @Path("recovery")
+  public Recovery recovery(@QueryParam("node") @DefaultValue("") String node) {
+    return NodeRecovery.of(proposals.read(), node);
+  }
+
+  @POST
+  @Path("recovery")
+  public Response recover(byte[] body) {
+    proposals.submit(NodeRecovery.command(Fields.strict(body, Recovery.Request.class)));
+    return Response.noContent().build();
   }
 
   @POST

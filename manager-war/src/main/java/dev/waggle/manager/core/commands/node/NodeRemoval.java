@@ -17,6 +17,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -108,9 +109,14 @@ final class NodeRemoval {
         """
         node %s has the pinned %s.
         If its machine lives, join it first: the new node takes the pins over once this one is Down.
+        If it is lost for good, "%s" restores its backups, and removes it.
         %sAfter --force, tasks start elsewhere at once, empty or on a copy that another node has\
         """
-            .formatted(node.displayName(), listed(pinned), own + member));
+            .formatted(
+                node.displayName(),
+                listed(pinned),
+                DataCommands.recover(NodePins.argument(state, node)),
+                own + member));
   }
 
   private static String howToRestore(LocalData data, String reset) {

@@ -26,6 +26,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.RunRequest;
+import dev.waggle.model.stack.RunRequestBuilder;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +54,21 @@ public record OneOffSpec(ClusterState state, Service service, RunRequest request
   /** An attached run may print a database dump: keep it from the disk and the console's viewers. */
   private static final Driver NO_LOG =
       new Driver(Optional.of("none"), Optional.empty(), Extra.NONE);
+
+  /** A run that the leader makes by itself. It stays for a while after its end, for its logs. */
+  static ServiceSpec detached(ClusterState state, Service job, String name, List<String> command) {
+    RunRequest request =
+        RunRequestBuilder.builder()
+            .service(job.name())
+            .command(command)
+            .entrypoint(List.of())
+            .env(List.of())
+            .detach(true)
+            .keep(true)
+            .build();
+    return new OneOffSpec(state, job, request)
+        .named(name, new OneOffNode(state, job, Optional.empty()).choose().orThrow());
+  }
 
   public ServiceSpec named(String name, Optional<Node> node) {
     TaskSpec template = service.spec().taskTemplateOrEmpty();

@@ -22,8 +22,6 @@ import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.policy.Schedule;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
-import dev.waggle.model.stack.RunRequest;
-import dev.waggle.model.stack.RunRequestBuilder;
 import dev.waggle.model.validation.SpecNormalizer;
 import java.time.Duration;
 import java.time.Instant;
@@ -145,20 +143,8 @@ public final class Verifier implements Decider {
   }
 
   private static ServiceSpec specOfRun(ClusterState state, Service job) {
-    RunRequest request =
-        RunRequestBuilder.builder()
-            .service(job.name())
-            .command(List.of(Verification.COMMAND))
-            .entrypoint(List.of())
-            .env(List.of())
-            .detach(true)
-            .keep(true)
-            .build();
     ServiceSpec spec =
-        new OneOffSpec(state, job, request)
-            .named(
-                job.verifierName(),
-                new OneOffNode(state, job, Optional.empty()).choose().orThrow());
+        OneOffSpec.detached(state, job, job.verifierName(), List.of(Verification.COMMAND));
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
     labels.put(OneOff.SCHEDULED, "true");
     labels.compute(Label.TIMEOUT.key(), (key, _) -> job.spec().labelsOrEmpty().get(key));

@@ -157,12 +157,15 @@ public final class NodePins {
     if (node.status().state() == NodeState.DOWN && DataClaims.replicatesItself(spec)) {
       // Scaling to 0 would stop the members that still serve.
       return "If the machine is lost and the other replicas go on, let this one start empty on another: \"%s\""
-          .formatted(resetCommand(state, node, data));
+          .formatted(DataCommands.recover(argument(state, node)));
     }
     return node.status().state() == NodeState.DOWN
-        ? "If its machine joins again, the pin follows once the data is recognized there. To confirm that yourself, or after copying the data to another node, scale it to 0 and move the pin: \"%s\", then \"%s\". To start empty: \"%s\""
+        ? "If it is lost for good, restore its backups: \"%s\". If its machine joins again, the pin follows once the data is recognized there. To confirm that yourself, or after copying the data to another node, scale it to 0 and move the pin: \"%s\", then \"%s\". To start empty: \"%s\""
             .formatted(
-                removalCommand(data, node), command(List.of(data)), resetCommand(state, node, data))
+                DataCommands.recover(argument(state, node)),
+                removalCommand(data, node),
+                command(List.of(data)),
+                resetCommand(state, node, data))
         : "To run it elsewhere: \"" + moveCommand(data) + "\"";
   }
 

@@ -118,7 +118,8 @@ class RoutesTest {
       POST   /waggle/v1/local-data/removal        none          -
       POST   /waggle/v1/local-data/reset          none          -
       POST   /waggle/v1/local-data/node-reset     none          -
-      POST   /waggle/v1/local-data/reuse          none          -
+      POST   /waggle/v1/local-data/recovery       none          -
+      POST   /waggle/v1/local-data/reuse           none          -
       POST   /waggle/v1/volume-move               none          -
       POST   /waggle/v1/volume-move/changes       none          -
       GET    /waggle/v1/images/copy               none          -

@@ -203,7 +203,7 @@ class ClusteredStackTest {
     List.of("n1", "n2", "n3").forEach(node -> world.set(node, NodeState.DOWN));
     world.pass(30);
     assertThat(world.warnings())
-        .anyMatch(text -> text.contains("volume reset"))
+        .anyMatch(text -> text.contains("volume recover"))
         .noneMatch(text -> text.contains("Its other replicas go on."));
   }
 

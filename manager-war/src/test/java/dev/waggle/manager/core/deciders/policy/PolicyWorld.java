@@ -14,6 +14,7 @@ import dev.waggle.manager.core.commands.service.ServiceUpdate;
 import dev.waggle.manager.core.deciders.allocate.Allocator;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.image.ImageReaper;
+import dev.waggle.manager.core.deciders.oneoff.Recoverer;
 import dev.waggle.manager.core.deciders.oneoff.Verifier;
 import dev.waggle.manager.core.deciders.reap.OneOffReaper;
 import dev.waggle.manager.core.deciders.reap.PayloadReaper;
@@ -131,7 +132,11 @@ public final class PolicyWorld {
   private List<Decider> newDeciders(UsageCollector figures) {
     return Stream.of(
             Stream.of(
-                new Autoscaler(figures), new ManualRuns(), new Verifier(), new OneOffReaper()),
+                new Autoscaler(figures),
+                new ManualRuns(),
+                new Verifier(),
+                new Recoverer(),
+                new OneOffReaper()),
             Deciders.taskDeciders(
                 new CronClock(true),
                 pulls.map(RollingUpdater::new).orElseGet(RollingUpdater::new),

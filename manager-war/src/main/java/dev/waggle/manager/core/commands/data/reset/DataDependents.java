@@ -2,6 +2,7 @@ package dev.waggle.manager.core.commands.data.reset;
 
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.data.BackupJobs;
 import dev.waggle.manager.core.state.data.DataClaims;
 import dev.waggle.manager.core.state.data.VolumePins;
 import dev.waggle.manager.core.state.decision.Verdict;
@@ -35,6 +36,7 @@ final class DataDependents {
   private final ClusterState state;
   private final VolumePins pins;
   private final LocalData data;
+  private final List<BackupJobs.Saver> savers;
   private final Map<String, List<Service>> byNetwork = new HashMap<>();
   private final Set<String> writtenByJobs = new HashSet<>();
   private final Map<String, Service> met = new TreeMap<>();
@@ -51,6 +53,10 @@ final class DataDependents {
       if (service.spec().isJob() && !service.isUnscheduledJob()) {
         written(service).forEach(own -> writtenByJobs.add(own.key()));
       }
+    }
+    savers = BackupJobs.of(state).saving(data);
+    if (savers.stream().anyMatch(saver -> !saver.job().isDatabase())) {
+      writtenByJobs.add(data.key()); // also below the job's directory, and without a schedule
     }
     Deque<Service> queue =
         new ArrayDeque<>(
@@ -91,12 +97,14 @@ final class DataDependents {
     return applications().stream().filter(this::stores).toList();
   }
 
-  /** The scheduled jobs that mount the data, or else those that have no data of their own. */
+  /** Whether nothing uses the data, or only a member that copies it from the others. */
+  boolean isEmpty() {
+    return met.isEmpty();
+  }
+
+  /** The backup jobs that can restore the data. */
   List<Service> jobs() {
-    List<Service> jobs = applications().stream().filter(one -> one.spec().isJob()).toList();
-    return writtenByJobs.contains(data.key())
-        ? jobs.stream().filter(this::mounts).toList()
-        : jobs.stream().filter(one -> written(one).findAny().isEmpty()).toList();
+    return isEmpty() ? List.of() : savers.stream().map(BackupJobs.Saver::service).toList();
   }
 
   /** A member of a cluster that tolerates a loss copies its data from the members that serve. */

@@ -40,13 +40,13 @@ import java.util.Optional;
  * again.
  */
 public final class DataReset {
-  private final LocalData data;
+  final LocalData data;
   private final Node node;
-  private final DataDependents dependents;
+  final DataDependents dependents;
   private final List<ServiceId> stopped;
   private final List<ServiceId> servers;
   private final boolean isDown;
-  private final boolean isOfMember;
+  final boolean isOfMember;
   private final List<Task> tasks;
   private final List<String> oldCopies;
 
@@ -186,7 +186,7 @@ public final class DataReset {
         oldCopies);
   }
 
-  private static List<VolumeReset.Affected> affected(List<Service> services) {
+  static List<VolumeReset.Affected> affected(List<Service> services) {
     return services.stream().map(one -> new VolumeReset.Affected(one.name(), one.stack())).toList();
   }
 }

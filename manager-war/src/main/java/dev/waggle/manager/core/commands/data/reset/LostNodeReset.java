@@ -23,20 +23,25 @@ import java.util.UUID;
 public final class LostNodeReset {
   private final Node node;
   private final List<String> keys;
-  private final List<DataReset> resets = new ArrayList<>();
+  private final List<DataReset> resets;
 
   private LostNodeReset(ClusterState state, String reference) {
     node = References.node(state, reference).orThrow();
+    resets = resetsOf(state, node);
+    keys = Labels.pins(node.spec()).stream().sorted().toList();
+    if (keys.isEmpty()) {
+      throw KnownData.refusal("no data is pinned to " + node.displayName());
+    }
+  }
+
+  static List<DataReset> resetsOf(ClusterState state, Node node) {
     if (!NodeConditions.isLost(state, node.id())) {
       throw KnownData.refusal(
           "%s is not Down. If it is lost, wait until it is. Otherwise reset its data by name"
               .formatted(node.displayName()));
     }
-    keys = Labels.pins(node.spec()).stream().sorted().toList();
-    if (keys.isEmpty()) {
-      throw KnownData.refusal("no data is pinned to " + node.displayName());
-    }
-    for (String key : keys) {
+    List<DataReset> resets = new ArrayList<>();
+    for (String key : Labels.pins(node.spec()).stream().sorted().toList()) {
       LocalData data = NodePins.data(node, key);
       if (state.nodes().stream().filter(one -> NodePins.has(one, key)).count() > 1) {
         throw KnownData.refusal(
@@ -45,6 +50,7 @@ public final class LostNodeReset {
       }
       resets.add(new DataReset(state, NodePins.argument(data)));
     }
+    return resets;
   }
 
   /** Throws a {@link RejectedException} if any pin cannot be given up. */

@@ -41,9 +41,12 @@ class StackResetTest extends MovedProject {
   private static final String APP = "app: {image: app, volumes: ['media:/media']}";
   private static final String JOB =
       "deploy: {mode: replicated-job, labels: {dev.waggle.cron: '* * * * *'}}";
-  private static final String BACKUP = "backup: {image: backup, " + JOB + "}";
+  private static final String BACKUP =
+      "backup: {image: backup, environment: {BACKUP_KIND: postgres}, " + JOB + "}";
   private static final String FILES =
-      "files: {image: backup, volumes: ['media:/data'], " + JOB + "}";
+      "files: {image: backup, environment: {BACKUP_KIND: files},  volumes: ['media:/data'], "
+          + JOB
+          + "}";
 
   private void deployAndLose(String... services) {
     disks.fill("shop_data", "n2");
@@ -77,7 +80,7 @@ class StackResetTest extends MovedProject {
 
   @Test
   void the_database_runs_for_the_restore_and_a_deploy_starts_the_rest() {
-    String[] services = {DB, WEB, APP, BACKUP, FILES};
+    String[] services = {DB.replace("/db", "/var/lib/postgresql"), WEB, APP, BACKUP, FILES};
     deployAndLose(services);
     VolumeReset database = reset("shop_data");
     assertThat(names(database.stopped())).containsExactly("app", "backup", "files", "web");
@@ -304,7 +307,7 @@ class StackResetTest extends MovedProject {
   @Test
   void a_store_that_outsiders_reach_stops_and_so_do_its_clients() {
     deployAndLose(
-        "db: {image: db, ports: [{target: 81, published: 81, mode: host}], volumes: ['data:/db']}",
+        "db: {image: db, ports: [{target: 81, published: 81, mode: host}], volumes: ['data:/var/lib/postgresql']}",
         WEB,
         BACKUP,
         "other: {image: a, network_mode: host}");
