@@ -66,7 +66,8 @@ class BackupCopyTest {
   private static final String COPY =
       APP.replace("POSTGRES_DB: shop", "POSTGRES_DB: stage, POSTGRES_USER: tester, BASH_ENV: x");
 
-  private final Shop shop = new Checkout().shop;
+  private final Checkout checkout = new Checkout();
+  private final Shop shop = checkout.shop;
   private final PolicyWorld world = shop.world;
 
   private void deploy(String production, String staging) {
@@ -141,6 +142,24 @@ class BackupCopyTest {
         .map(ServiceRow::stack)
         .containsExactly(Optional.of(STAGING));
     assertRefused(RUN + " has not ended");
+  }
+
+  @Test
+  void the_jobs_of_the_compose_key_can_copy() {
+    deploy(APP, COPY);
+    checkout.files.putAll(shop.files);
+    checkout.files.put(
+        "compose.yaml",
+        APP.replace("media: {}", "media: {x-waggle-backup: 1h}")
+            .replace("postgres:18", "postgres:18\n    x-waggle-backup: 1h"));
+    checkout.files.put("key.txt", "first-key");
+    shop.deploy(checkout.request("shop"));
+
+    assertThat(plan(ALL).parts())
+        .map(CopyPlan.Part::target)
+        .containsExactly("shop-staging_db", "shop-staging_media");
+    assertThat(run("shop_backup-db").env().orElseThrow())
+        .contains("PGHOST=shop-staging_db", "POSTGRES_DB=stage");
   }
 
   @Test
