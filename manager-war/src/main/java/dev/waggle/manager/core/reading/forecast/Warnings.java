@@ -172,7 +172,7 @@ final class Warnings {
         .filter(data -> service.spec().isReplicated() && pins.pinnedData(service, 2).contains(data))
         .findFirst()
         .map(data ->
-            "All %d replicas of %s run on %s, because of %s. To spread them, see Uploads in guides/data.md."
+            "All %d replicas of %s run on %s, because of %s. To spread them, see guides/uploads.md."
                 .formatted(
                     service.spec().replicas(),
                     service.name(),
