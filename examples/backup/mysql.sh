@@ -47,11 +47,12 @@ prepare() {
   own=$(series "$("$flavor" --version)")
   await_host MYSQL_HOST "$host" client mysqladmin mariadb-admin --connect-timeout=5 ping
   server=$(sql -e 'select version()') || die "Cannot log in as $user with the client of $own. $advice
-If the database has another version, name its image: build: {args: {IMAGE: \"NAME:TAG\"}}"
+If the database has another version, name its image in x-waggle-backup: {every: 1h, image: \"NAME:TAG\"}"
   server=$(series "$server")
   # Another version's dump may fail, or this server may be unable to load it.
-  [ "$server" = "$own" ] || die "The database is $server, but the dump program is of $own. Add to this service:
-  build: {args: {IMAGE: \"$server\"}}"
+  [ "$server" = "$own" ] || die "The database is $server, but the dump program is of $own. Name the image, and deploy:
+  x-waggle-backup: {every: 1h, image: \"$server\"}
+In a service that extends the job, write build: {args: {IMAGE: \"$server\"}}"
 }
 
 databases() { sql -e 'show databases' | sed -E '/^(mysql|sys|(information|performance)_schema)$/d'; }

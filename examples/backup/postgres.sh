@@ -21,8 +21,9 @@ prepare() {
   await_host PGHOST "$PGHOST" pg_isready -q
   major=$(ask -c "select current_setting('server_version_num')::int / 10000")
   # A newer pg_dump works, but this server may be unable to load its dump.
-  [ "$major" = "$PG_MAJOR" ] || die "The database is PostgreSQL $major, but pg_dump is $PG_MAJOR. Add to this service:
-  build: {args: {POSTGRES: \"postgres:$major-alpine\"}}"
+  [ "$major" = "$PG_MAJOR" ] || die "The database is PostgreSQL $major, but pg_dump is $PG_MAJOR. Name the image, and deploy:
+  x-waggle-backup: {every: 1h, image: \"postgres:$major-alpine\"}
+In a service that extends the job, write build: {args: {POSTGRES: \"postgres:$major-alpine\"}}"
 }
 
 databases() { ask -c "select datname from pg_database where datname !~ '^template[01]$' and datconnlimit <> -2 order by 1"; }

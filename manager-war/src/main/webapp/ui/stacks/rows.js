@@ -48,8 +48,10 @@ export const changeRows = (changes) =>
   </ul>`;
 
 /** @param {import("../types.js").StackPlan["Data"][number]} line */
-const dataRow = ({ Name, Text, Backup }) =>
-  html`<p class="note"><strong>${text(Name)}</strong>: ${text(Backup ? `${Text}; ${Backup}` : Text)}</p>`;
+function dataRow({ Name, Text, Backup }) {
+  const line = Backup ? `${Text}; ${Backup}` : Text;
+  return html`<p class="note"><strong>${text(Name)}</strong>: ${text(line)}</p>`;
+}
 
 /** Renders where the stack's volumes are or will be. @param {import("../types.js").StackPlan["Data"]} [lines] */
 export const dataRows = (lines) =>

@@ -192,7 +192,7 @@ class SitesTest {
       delimiter = '|',
       textBlock =
           """
-          x-waggle-sites: a.test:80 | write x-waggle-site in the service
+          x-waggle-sites: a.test:80 | the nearest is x-waggle-site
           deploy: {x-waggle-site: a.test:80} | write x-waggle-site in the service
           deploy: {labels: [traefik.http.router.a.rule=x]} | the nearest is traefik.http.routers.a.rule
           deploy: {labels: [traefik.http.routers.a.middlewares=gzip@docker]} | remove the suffix @docker
