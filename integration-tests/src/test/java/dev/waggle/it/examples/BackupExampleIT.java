@@ -136,7 +136,7 @@ class BackupExampleIT {
     assertThat(manager.run(PSQL.replace("-T", "--stack rehearsal -T") + "-c '" + ORDERS + "'"))
         .isEqualTo("1000");
     assertThat(manager.run("docker stack services rehearsal"))
-        .doesNotContain("rehearsal_app", "rehearsal_backup ", "rehearsal_backup-uploads");
+        .doesNotContain("rehearsal_app", "rehearsal_backup");
     rehearseTheFiles();
     assertThat(manager.run("waggle volume ls")).contains("shop_data").doesNotContain("rehearsal");
   }
@@ -144,12 +144,20 @@ class BackupExampleIT {
   private void rehearseTheFiles() throws IOException {
     Files.writeString(
         project.resolve("rehearsal.yaml"),
-        "{name: rehearsal, services: {backup-uploads: {volumes: ['restored:/data']}}, volumes: {restored: {}}}");
+        """
+        name: rehearsal
+        services:
+          files:
+            extends: {file: "waggle:backup", service: files}
+            volumes: ["restored:/data"]
+        volumes: {restored: {}}
+        secrets: {backup: {file: backup.env}}
+        """);
     String files = " --stack rehearsal -c compose.yaml -c compose.override.yaml -c rehearsal.yaml ";
     String run = SHOP + "waggle stack run" + files + "--rm ";
     String id = manager.run(FILES + "list | grep ' /data' | tail -1 | cut -c -8");
-    manager.run(run + "backup-uploads restore " + id);
-    assertThat(manager.run(run + "--entrypoint ls backup-uploads /data")).contains("photo");
+    manager.run(run + "files restore " + id);
+    assertThat(manager.run(run + "--entrypoint ls files /data")).contains("photo");
     assertThat(manager.run(SHOP + "waggle stack down --yes" + files + "-v"))
         .contains("Removed volume rehearsal_data", "Removed volume rehearsal_restored");
   }
