@@ -107,7 +107,9 @@ record RecoveryWatch(StackApi api, Terminal terminal, Polling polling) {
         String line = line(restore, tasks);
         if (!line.equals(said.put(restore.job().service(), line))) {
           terminal.print("  " + String.join(", ", restore.data()) + " " + line);
-          restore.run().filter(_ -> !restore.step().isActive()).ifPresent(this::printLog);
+          if (!restore.step().isActive()) {
+            restore.run().ifPresent(this::printLog);
+          }
         }
         if (tasks.stream().anyMatch(task -> task.state() == TaskState.RUNNING)) {
           deadline = polling.start(api.timeout());

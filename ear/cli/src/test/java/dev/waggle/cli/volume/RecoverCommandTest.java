@@ -171,7 +171,7 @@ class RecoverCommandTest {
   void yes_is_no_consent_for_data_without_a_snapshot_and_a_script_needs_it() {
     assertThat(recover("")).isOne();
     assertThat(user.requests).doesNotContain("POST " + RECOVERY);
-    prints("[]");
+    exits(10); // the job has never run
     assertThat(recover(" --yes")).isOne();
     assertThat(user.out).contains("shop_backup has no complete snapshot");
     assertThat(user.err).contains("add --use-data shop_data");

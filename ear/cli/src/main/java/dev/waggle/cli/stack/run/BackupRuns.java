@@ -12,6 +12,7 @@ import dev.waggle.model.stack.RunRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
@@ -25,6 +26,12 @@ import java.util.stream.Stream;
  */
 public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
   private static final String INCOMPLETE = "incomplete";
+
+  /** restic's status if the server answers, and has no repository. The first backup creates it. */
+  private static final int NO_REPOSITORY = 10;
+
+  /** restic itself would try a dead server for 15 minutes. */
+  private static final Duration LIST_TIMEOUT = Duration.ofSeconds(90);
 
   /** A row of restic's list. */
   public record Snapshot(
@@ -45,7 +52,7 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
 
   /** Shows the run's output, and returns its exit status. */
   public int run(RunRequest request) {
-    return run(request, terminal);
+    return runOf(request).run(terminal);
   }
 
   /**
@@ -56,7 +63,11 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
   public Optional<Snapshot> newest(String job, List<String> hosts) {
     Stream<String> filter = hosts.stream().flatMap(host -> Stream.of("--host", host));
     String json =
-        restic(job, Stream.concat(Stream.of("snapshots", "--json"), filter), "list its snapshots");
+        restic(
+            job,
+            Stream.concat(Stream.of("snapshots", "--json"), filter),
+            "list its snapshots",
+            true);
     List<Snapshot> all = EngineJson.api().listFromJson(json.getBytes(UTF_8), Snapshot.class);
     // An append-only repository keeps the original of a marked snapshot.
     List<String> marked =
@@ -85,24 +96,30 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
     restic(
         job,
         Stream.of("dump", "--target", "/dev/null", snapshot, "/"),
-        "read the snapshot %.8s".formatted(snapshot));
+        "read the snapshot %.8s".formatted(snapshot),
+        false);
   }
 
   /** Only reads the repository. It needs no data, so it also runs while that is on a lost node. */
-  private String restic(String job, Stream<String> words, String purpose) {
+  private String restic(String job, Stream<String> words, String purpose, boolean isList) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int status =
-        run(
-            request(job)
-                .withCommand(Stream.concat(Stream.of("restic", "--no-lock"), words).toList())
-                .withWithoutData(Optional.of(true)),
-            new Terminal(
-                InputStream.nullInputStream(),
-                new PrintStream(out, true, UTF_8),
-                new PrintStream(err, true, UTF_8),
-                false,
-                false));
+        runOf(
+                request(job)
+                    .withCommand(Stream.concat(Stream.of("restic", "--no-lock"), words).toList())
+                    .withWithoutData(Optional.of(true)))
+            .within(isList ? Optional.of(LIST_TIMEOUT) : Optional.empty())
+            .run(
+                new Terminal(
+                    InputStream.nullInputStream(),
+                    new PrintStream(out, true, UTF_8),
+                    new PrintStream(err, true, UTF_8),
+                    false,
+                    false));
+    if (isList && status == NO_REPOSITORY) {
+      return "[]";
+    }
     // restic leaves a damaged snapshot out of its list, with only a warning.
     if (status != 0 || (out.size() > 0 && err.size() > 0)) {
       err.toString(UTF_8).lines().forEach(terminal::printProgress);
@@ -113,8 +130,8 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
     return out.toString(UTF_8);
   }
 
-  private int run(RunRequest request, Terminal streams) {
+  private OneOffRun runOf(RunRequest request) {
     RunSource.Chosen deployed = new RunSource.Chosen("", request.service(), Optional.empty());
-    return new OneOffRun(request, deployed, api, terminal, polling).run(streams);
+    return new OneOffRun(request, deployed, api, terminal, polling);
   }
 }

@@ -46,6 +46,7 @@ final class OneOffRun {
   private final Tty tty = new Tty();
   private long renewedNanos = System.nanoTime();
   private int missedRenewals;
+  private Optional<Duration> limit = Optional.empty();
   private volatile Optional<Task> started = Optional.empty();
   private volatile boolean interrupted;
 
@@ -78,6 +79,12 @@ final class OneOffRun {
     this.polling = polling;
     // Chosen here, so that a repeated request creates no second job. A name has 63 characters.
     name = "%.50s-run-%.8s".formatted(request.service(), UUID.randomUUID());
+  }
+
+  /** Ends the command with a failure if it runs longer. */
+  OneOffRun within(Optional<Duration> time) {
+    limit = time;
+    return this;
   }
 
   /**
@@ -154,7 +161,14 @@ final class OneOffRun {
       }
       start(ready);
       attachment.startInput();
+      long startNanos = System.nanoTime();
       for (String size = ""; !output.isDone(); renewIfDue()) {
+        if (limit.isPresent() && System.nanoTime() - startNanos > limit.get().toNanos()) {
+          throw new Failure(
+              Exit.NO_STATUS,
+              "%s got no answer within %s s: check the server that it calls"
+                  .formatted(request.service(), limit.get().toSeconds()));
+        }
         size = request.tty() ? resize(container, size) : size;
         output
             .copy()

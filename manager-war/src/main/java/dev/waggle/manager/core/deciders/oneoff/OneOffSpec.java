@@ -26,7 +26,6 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.RunRequest;
-import dev.waggle.model.stack.RunRequestBuilder;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,14 +57,7 @@ public record OneOffSpec(ClusterState state, Service service, RunRequest request
   /** A run that the leader makes by itself. It stays for a while after its end, for its logs. */
   static ServiceSpec detached(ClusterState state, Service job, String name, List<String> command) {
     RunRequest request =
-        RunRequestBuilder.builder()
-            .service(job.name())
-            .command(command)
-            .entrypoint(List.of())
-            .env(List.of())
-            .detach(true)
-            .keep(true)
-            .build();
+        RunRequest.of(job.name(), command.toArray(String[]::new)).withDetach(true).withKeep(true);
     return new OneOffSpec(state, job, request)
         .named(name, new OneOffNode(state, job, Optional.empty()).choose().orThrow());
   }

@@ -64,7 +64,8 @@ final class RecoveryPlan {
       } else {
         requireNode(reset.data, users);
         // A member may have other volumes, too. Its cluster serves without it.
-        Stream.concat(stopped.stream(), users.stream().filter(_ -> !reset.dependents.isEmpty()))
+        Stream.concat(
+                stopped.stream(), reset.dependents.isEmpty() ? Stream.empty() : users.stream())
             .forEach(one -> involved.put(one.name(), one));
       }
       data.add(
