@@ -5,6 +5,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +62,22 @@ public record BackupJob(
               .map(mount -> new BackupJob(Kind.FILES, Optional.empty(), Optional.of(mount), hosts));
       default -> Optional.empty();
     };
+  }
+
+  /** Whether the spec is that of a one-off run which replaces a volume's files. */
+  public static boolean replacesFiles(ServiceSpec run) {
+    ContainerSpec container = run.taskTemplateOrEmpty().containerOrEmpty();
+    return OneOff.is(run.labelsOrEmpty())
+        && isFilesJob(container)
+        && container.args().orElse(List.of()).stream()
+            .limit(1)
+            .anyMatch(Set.of("restore", "copy")::contains);
+  }
+
+  /** Whether the container runs the script for files, as a job or as a run of one. */
+  public static boolean isFilesJob(ContainerSpec container) {
+    return container.variable("BACKUP_KIND").equals(Optional.of("files"))
+        && container.command().orElse(List.of()).isEmpty();
   }
 
   private static BackupJob database(Kind kind, Optional<String> host, List<String> hosts) {

@@ -67,7 +67,8 @@ public final class OneOffCommands {
                 !mount.isWritable()
                     && LocalData.of(service.name(), mount, 1).filter(pinned::contains).isEmpty())
             .toList();
-    return service.withSpec(
+    return TaskFactory.forRun(
+        service,
         service
             .spec()
             .withTaskTemplate(task.withContainerSpec(task.containerOrEmpty().withMounts(kept))));

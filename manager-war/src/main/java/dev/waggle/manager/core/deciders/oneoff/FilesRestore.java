@@ -16,28 +16,18 @@ import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A run that replaces a volume's files has the volume alone. A program that has the former files
  * open would go on writing to them, and the job cannot see that from its container.
  */
 public final class FilesRestore {
-  private static final Set<String> COMMANDS = Set.of("restore", "copy");
 
   private FilesRestore() {}
 
-  /** Whether the spec is that of such a run. */
-  public static boolean is(ServiceSpec run) {
-    ContainerSpec container = run.taskTemplateOrEmpty().containerOrEmpty();
-    return OneOff.is(run.labelsOrEmpty())
-        && isFilesJob(container)
-        && container.args().orElse(List.of()).stream().limit(1).anyMatch(COMMANDS::contains);
-  }
-
   /** Says which services must stop before the run, if any. */
   public static Optional<String> refusal(ClusterState state, ServiceSpec run) {
-    if (!is(run)) {
+    if (!BackupJob.replacesFiles(run)) {
       return Optional.empty();
     }
     return run.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
@@ -72,16 +62,11 @@ public final class FilesRestore {
   /** Files jobs keep each other out by a lock in the volume. */
   private static boolean writes(RetainedSpec spec, long slot, String data) {
     ContainerSpec container = spec.taskTemplate().containerOrEmpty();
-    return !isFilesJob(container)
+    return !BackupJob.isFilesJob(container)
         && container.mountsOrEmpty().stream()
             .filter(Mount::isWritable)
             .flatMap(mount -> location(spec.serviceName(), mount, slot).stream())
             .anyMatch(other -> LocalData.overlap(other, data));
-  }
-
-  private static boolean isFilesJob(ContainerSpec container) {
-    return container.variable("BACKUP_KIND").equals(Optional.of("files"))
-        && container.command().orElse(List.of()).isEmpty();
   }
 
   /** The host path or the volume's name, also of a volume on a file server. */

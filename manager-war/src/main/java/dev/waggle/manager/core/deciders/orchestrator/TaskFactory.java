@@ -81,6 +81,11 @@ public final class TaskFactory {
     return service.previousSpecServes() ? lastReleased(service) : service;
   }
 
+  /** The service with the spec that a one-off run is made from. It is never stored. */
+  public static Service forRun(Service service, ServiceSpec spec) {
+    return service.withSpec(spec);
+  }
+
   /** The service as it was before a stop. */
   public static Service started(Service service) {
     return service.withSpec(Stopped.start(service.spec()));

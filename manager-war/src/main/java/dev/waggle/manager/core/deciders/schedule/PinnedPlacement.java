@@ -1,7 +1,6 @@
 package dev.waggle.manager.core.deciders.schedule;
 
 import dev.waggle.manager.core.deciders.data.DataSearch;
-import dev.waggle.manager.core.deciders.oneoff.FilesRestore;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.data.DataClaims;
@@ -21,6 +20,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.BackupJob;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.task.TaskState;
@@ -257,7 +257,7 @@ final class PinnedPlacement {
     TaskData earlier = new TaskData(state, old);
     if (!old.serviceId().equals(task.serviceId())) {
       return earlier.service().isEmpty()
-          || FilesRestore.is(earlier.service().get().spec())
+          || BackupJob.replacesFiles(earlier.service().get().spec())
           || (earlier.service().get().spec().labelsOrEmpty().containsKey(OneOff.SERVER)
               && new TaskData(state, task).service().filter(own -> !own.spec().isJob()).isPresent()
               && ImageReference.haveSameRepository(state.templateOf(old), state.templateOf(task)));

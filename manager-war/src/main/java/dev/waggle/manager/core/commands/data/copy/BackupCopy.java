@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.data.copy;
 
 import dev.waggle.manager.core.commands.service.OneOffCommands;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.rules.write.Cause;
@@ -266,9 +267,7 @@ public final class BackupCopy {
           Map<String, String> labels = new TreeMap<>(part.job().labelsOrEmpty());
           labels.put(OneOff.INTO, target);
           Service job =
-              part.saver()
-                  .service()
-                  .withSpec(part.job().withLabels(labels))
+              TaskFactory.forRun(part.saver().service(), part.job().withLabels(labels))
                   .withPolicyState(own -> own.withPolicies(Labels.policies(part.job())));
           return OneOffCommands.createFrom(
               job,
