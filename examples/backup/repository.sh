@@ -98,7 +98,8 @@ indexes() { restic --no-lock list index; }
 # a restore must not wait for the lock of a lost machine.
 was_pruned() {
   local present
-  present=$(indexes) && [ -n "$1" ] && grep -qvxFe "$present" <<<"$1"
+  present=$(indexes) && [ -n "$1" ] && grep -qvxFe "$present" <<<"$1" &&
+    echo "Another job has pruned the repository meanwhile. Reading again..." >&2
 }
 
 # Runs a reader, and again if pruning has made it fail.
