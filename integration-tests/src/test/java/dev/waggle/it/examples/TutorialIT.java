@@ -40,7 +40,7 @@ class TutorialIT {
   private static final Map<String, String> HERE =
       Map.of(
           "stack deploy", "stack deploy --resolve-image never",
-          "volume reset", "volume reset --yes",
+          "volume recover", "volume recover --yes",
           "volume rm", "volume rm --yes",
           "ssh://root@203.0.113.1", "$DOCKER_HOST",
           "s3:https://s3.example.com/bucket", "rest:http://203.0.113.1:8000",
