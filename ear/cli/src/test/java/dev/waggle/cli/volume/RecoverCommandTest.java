@@ -154,6 +154,7 @@ class RecoverCommandTest {
     assertThat(user.sent(RUN + "create").getFirst()).contains("\"--host\",\"shop_old\"");
     assertThat(user.sent(RUN + "create").getLast()).contains("dump", "bbbb");
     assertThat(user.sent(RECOVERY).get(1)).contains("bbbb");
+    assertThat(user.err).contains("the snapshot dddd of shop_backup, of 2026-01-02T03:11:00Z");
     assertThat(user.sent("/nodes/" + NODE + "/update").getFirst()).contains("worker");
     assertThat(user.requests).containsSubsequence("GET progress", "DELETE /nodes/" + NODE);
   }
@@ -174,7 +175,8 @@ class RecoverCommandTest {
     exits(10); // the job has never run
     assertThat(recover(" --yes")).isOne();
     assertThat(user.out).contains("shop_backup has no complete snapshot");
-    assertThat(user.err).contains("add --use-data shop_data");
+    assertThat(user.err)
+        .containsSubsequence("shop_backup finds no repository", "add --use-data shop_data");
     assertThat(user.requests).doesNotContain("POST " + RECOVERY);
   }
 

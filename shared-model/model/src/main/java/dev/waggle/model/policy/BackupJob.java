@@ -44,14 +44,20 @@ public record BackupJob(
       return Optional.empty();
     }
     ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
-    List<String> hosts =
-        Stream.concat(
-                Stream.of(spec.nameOrEmpty()),
-                container.variable(FORMERLY).stream().flatMap(all -> Stream.of(all.split(" "))))
+    // As in backup.sh. A copy of the project has the same variable, but not the same snapshots.
+    String prefix =
+        container
+            .variable("BACKUP_STACK")
             .filter(name -> !name.isEmpty())
-            .map(BackupJob::host)
-            .distinct()
-            .toList();
+            .map(name -> host(name + "_"))
+            .orElse("");
+    Stream<String> former =
+        container.variable(FORMERLY).stream()
+            .flatMap(all -> Stream.of(all.split(" ")))
+            .filter(name -> !name.isEmpty())
+            .map(name -> name.startsWith(prefix) ? name : prefix + name);
+    List<String> hosts =
+        Stream.concat(spec.name().stream(), former).map(BackupJob::host).distinct().toList();
     return switch (container.variable("BACKUP_KIND").orElse("")) {
       case "postgres" -> Optional.of(database(Kind.POSTGRES, container.variable("PGHOST"), hosts));
       case "mysql" -> Optional.of(database(Kind.MYSQL, container.variable("MYSQL_HOST"), hosts));

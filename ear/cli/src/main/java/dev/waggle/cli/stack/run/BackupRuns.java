@@ -8,6 +8,7 @@ import dev.waggle.cli.stack.api.Polling;
 import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.CopyRequest;
+import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.RunRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -75,9 +77,21 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
             .filter(Snapshot::isIncomplete)
             .flatMap(one -> one.original().stream())
             .toList();
-    return all.stream()
-        .filter(one -> !one.isIncomplete() && !marked.contains(one.id()))
-        .max(Comparator.comparing(Snapshot::takenAt));
+    Comparator<Snapshot> byTime = Comparator.comparing(Snapshot::takenAt);
+    List<Snapshot> own = all.stream().filter(one -> !marked.contains(one.id())).toList();
+    // The job warns only if it chooses by itself.
+    own.stream()
+        .max(byTime)
+        .filter(Snapshot::isIncomplete)
+        .ifPresent(one ->
+            warn(
+                "the snapshot %.8s of %s, of %s, is the newest, but incomplete. Only the job's command restore takes it, by its ID"
+                    .formatted(one.id(), job, one.takenAt().truncatedTo(ChronoUnit.SECONDS))));
+    return own.stream().filter(one -> !one.isIncomplete()).max(byTime);
+  }
+
+  private void warn(String text) {
+    terminal.printErr(List.of(Note.warning(text)));
   }
 
   /** Loads a snapshot of the job into another stack, and returns the exit status. */
@@ -118,6 +132,9 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
                     false,
                     false));
     if (isList && status == NO_REPOSITORY) {
+      warn(
+          "%s finds no repository. If it has ever saved, the address in its secret backup is wrong: mend that, deploy, and try again"
+              .formatted(job));
       return "[]";
     }
     // restic leaves a damaged snapshot out of its list, with only a warning.

@@ -4,10 +4,13 @@ import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.state.data.NodePins;
+import dev.waggle.manager.core.state.data.Recoveries;
 import dev.waggle.manager.core.state.data.VolumePins;
+import dev.waggle.model.api.Recovery;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.stack.DataHistory;
@@ -141,6 +144,31 @@ public final class DataConsent {
   }
 
   public Optional<String> refusal(List<String> given) {
+    return runningRestore().or(() -> lackingConsent(given));
+  }
+
+  /** The start would end it, and serve empty data. A pipeline may name that data by habit. */
+  private Optional<String> runningRestore() {
+    for (Recovery recovery : Recoveries.all(before.state())) {
+      List<String> awaited =
+          resetNames()
+              .filter(
+                  name -> recovery.restoresOf(name).stream().anyMatch(one -> one.step().isActive()))
+              .distinct()
+              .toList();
+      if (!awaited.isEmpty()) {
+        return Optional.of(
+            "%s %s being restored, so nothing was changed. Try again when \"%s\" has ended"
+                .formatted(
+                    Words.names(awaited),
+                    Words.form(awaited.size(), "is", "are"),
+                    DataCommands.recover(recovery.node())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> lackingConsent(List<String> given) {
     if (given.containsAll(names())) {
       return Optional.empty();
     }

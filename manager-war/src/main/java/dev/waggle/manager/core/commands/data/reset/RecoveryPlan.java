@@ -52,6 +52,7 @@ final class RecoveryPlan {
   }
 
   Recovery describe() {
+    requireSomethingToDo();
     List<Recovery.Data> data = new ArrayList<>();
     Map<String, Service> involved = new TreeMap<>();
     Set<String> stacks = new TreeSet<>();
@@ -153,6 +154,21 @@ final class RecoveryPlan {
         ? Recoveries.all(state).stream()
             .anyMatch(other -> !other.isDone() && other.keptStopped().contains(service.name()))
         : Stopped.is(spec) || (spec.isReplicated() && spec.replicas() == 0);
+  }
+
+  /** A reset by hand has taken the pins. Success would say that their data is back. */
+  private void requireSomethingToDo() {
+    List<String> waiting =
+        services.stream()
+            .filter(one -> Stopped.isByReset(one.spec()))
+            .map(Service::name)
+            .sorted()
+            .toList();
+    if (resets.isEmpty() && !waiting.isEmpty()) {
+      throw KnownData.refusal(
+          "no data is pinned to %s, so this would restore nothing. A reset has stopped %s: run the backup jobs of that data with the command restore, and then start them. To only remove the node, use docker node rm"
+              .formatted(node.displayName(), Words.names(waiting)));
+    }
   }
 
   private void requireQuorum(DataReset reset) {

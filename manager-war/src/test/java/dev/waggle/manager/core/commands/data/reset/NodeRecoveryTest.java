@@ -263,6 +263,39 @@ class NodeRecoveryTest extends MovedProject {
   }
 
   @Test
+  void no_deploy_ends_a_restore_that_runs() {
+    begin(PG, WORKER, BACKUP);
+    useData = List.of("shop_data"); // left in a pipeline since an earlier change
+    assertThatThrownBy(() -> deploy(PG, WORKER, BACKUP))
+        .hasMessageContainingAll("shop_data is being restored", "recover --node n2");
+
+    end("backup", TaskState.COMPLETE);
+    assertThat(deploy(PG, WORKER, BACKUP).changes()).isEmpty();
+  }
+
+  @Test
+  void after_a_reset_by_hand_it_does_not_succeed_with_nothing_restored() {
+    deployOnOneNode(PG, WORKER, BACKUP);
+    lose("n2");
+    world.submit(LostNodeReset.command("n2", LostNodeReset.plan(world.state(), "n2").pins()));
+    assertThatThrownBy(this::recover)
+        .hasMessageContainingAll("would restore nothing", "shop_worker");
+
+    type(StackSwitch.START, "shop_worker", "shop_backup");
+    recover();
+    assertThat(recovery().isDone()).isTrue();
+  }
+
+  @Test
+  void former_names_get_the_stacks_prefix_as_in_the_job() {
+    String names = "BACKUP_STACK: shop, BACKUP_FORMERLY: 'old shop_older eu_backup', BACKUP_KIND";
+    deployOnOneNode(PG, BACKUP.replace("BACKUP_KIND", names));
+    lose("n2");
+    assertThat(restore("backup").hosts())
+        .containsExactlyInAnyOrder("shop_backup", "shop_old", "shop_older", "shop_eu_backup");
+  }
+
+  @Test
   void data_without_a_backup_or_a_snapshot_needs_its_name() {
     deployOnOneNode(PG, WEB, BACKUP, MAIL);
     lose("n2");
