@@ -119,6 +119,7 @@ public record Cluster(
       removedStacks = removedStacks.map(Copies::of);
       leftData = leftData.map(Copies::of);
       deletedLogs = deletedLogs.map(Copies::of);
+      recoveries = recoveries.map(Copies::of);
     }
 
     public Bookkeeping withTokens(String workerToken, String managerToken) {
