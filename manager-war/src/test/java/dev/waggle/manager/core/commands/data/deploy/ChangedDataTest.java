@@ -46,7 +46,7 @@ class ChangedDataTest extends MovedProject {
     String example =
         Files.readString(Path.of("../examples/backup/compose.yaml"))
             .split("\nservices:\n  ", 2)[1]
-            .replace("build: .", "image: b")
+            .replaceAll("build: .*", "image: b")
             .replace("secrets: [backup]", "")
             .replace("  files:\n", "  files:\n    volumes: ['" + source + ":/data:ro']\n");
     assertThat(data(deploy(db, example)))
