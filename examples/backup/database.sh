@@ -85,8 +85,10 @@ others() {
 }
 
 save() {
-  local all name tag=$1 saved=$database status=28 roles
+  local all name tag=$1 saved=$database status=28 roles began=()
   all=$(others)
+  # The data is as old as the dump's start. restic's option has no zone, and another one than UTC may repeat an hour.
+  [ "$(date +%Z)" != UTC ] || began=(--time "$(date '+%F %T')")
   if (($(room))); then
     scratch /server "/$dump_file" && mkdir /server/databases
     stage "/$dump_file" && status=0 || status=$?
@@ -112,7 +114,7 @@ save() {
   }
   roles=$(grep -cE '^CREATE (ROLE|USER) ' /server/roles.sql) || true
   ((${#lacking[@]} == 0)) || tag=incomplete
-  with_lock backup --host "$service" --tag "$tag" "/$dump_file" /server
+  with_lock backup --host "$service" --tag "$tag" "${began[@]}" "/$dump_file" /server
   echo "Saved databases: $saved. Saved roles: $roles."
 }
 
