@@ -147,6 +147,14 @@ public record Recovery(
     return restores.stream().filter(one -> one.data().contains(name)).toList();
   }
 
+  /** The data that is not back yet, and for which the service is stopped. */
+  public List<String> dataAwaitedBy(String service) {
+    return data.stream()
+        .filter(one -> !one.back() && one.stopped().contains(service))
+        .map(Data::name)
+        .toList();
+  }
+
   /** Gives each restore of a plan the snapshot of its job, if that has one. */
   public Recovery choosing(Map<String, Snapshot> snapshots) {
     return withRestores(

@@ -85,7 +85,7 @@ public final class Stopped {
   /**
    * Ends the stop for this data. The service starts unless it waits for other data.
    *
-   * @param stays whether a person had stopped it before the reset
+   * @param stays whether a person had stopped it before the reset, or all that wait for this job
    */
   public static ServiceSpec release(ServiceSpec spec, String data, boolean stays) {
     if (!isByReset(spec)) {
@@ -93,7 +93,11 @@ public final class Stopped {
     }
     List<String> left = resetData(spec).stream().filter(one -> !one.equals(data)).toList();
     ServiceSpec started = start(spec);
-    return !left.isEmpty() ? stopForReset(started, left) : stays ? stop(started) : started;
+    if (!left.isEmpty()) {
+      return stopForReset(started, left);
+    }
+    boolean isMigration = spec.isJob() && !spec.labelsOrEmpty().containsKey(Label.CRON.key());
+    return !stays ? started : isMigration ? defer(started) : stop(started);
   }
 
   /** Stops a job without a schedule for as long as the services that it belongs to are stopped. */

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.commands.service.DeferredJobs;
 import dev.waggle.manager.core.commands.stack.desired.DesiredStack;
 import dev.waggle.manager.core.deciders.stack.DataUse;
 import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.data.Recoveries;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -24,9 +25,10 @@ import java.util.stream.Collectors;
  *
  * @param specs of all services of the stack, as they will be
  * @param byHand the services that a person has stopped, and that stay so
- * @param renamed the stopped services that are removed, by the name of their successor
+ * @param former the stored specs of those that stay stopped for a failed restore, and of the
+ *     stopped services that are removed, by the name of their successor
  */
-record KeptStops(List<ServiceSpec> specs, Set<String> byHand, Map<String, ServiceSpec> renamed) {
+record KeptStops(List<ServiceSpec> specs, Set<String> byHand, Map<String, ServiceSpec> former) {
   /**
    * @param written the specs that replace or join those of the stack
    * @param starts whether a person has chosen to start the service of that name
@@ -39,13 +41,27 @@ record KeptStops(List<ServiceSpec> specs, Set<String> byHand, Map<String, Servic
             .filter(spec -> Stopped.isByHand(spec) && !starts.test(spec.nameOrEmpty()))
             .map(ServiceSpec::nameOrEmpty)
             .collect(Collectors.toSet());
+    Map<String, ServiceSpec> restoring = new HashMap<>(specs);
+    restoring
+        .values()
+        .removeIf(spec ->
+            !Recoveries.awaitsRetry(stack.state(), spec) || starts.test(spec.nameOrEmpty()));
     written.forEach(spec -> specs.put(spec.nameOrEmpty(), spec));
-    return new KeptStops(List.copyOf(specs.values()), byHand, Map.of());
+    return new KeptStops(List.copyOf(specs.values()), byHand, restoring);
   }
 
-  /** Also keeps a stopped service that gets another name. */
+  /**
+   * Also keeps a stopped service that gets another name. No deploy starts what awaits a failed
+   * restore: it may be there to mend that.
+   */
   static KeptStops of(Stack stack, DesiredStack wanted, boolean starts) {
-    KeptStops kept = of(stack, wanted.services(), _ -> starts);
+    KeptStops kept =
+        of(
+            stack,
+            wanted.services(),
+            name ->
+                starts
+                    && stack.service(name).filter(one -> Stopped.isByReset(one.spec())).isEmpty());
     Set<String> staying = new HashSet<>(wanted.inactive());
     wanted.services().forEach(spec -> staying.add(spec.nameOrEmpty()));
     List<ServiceSpec> leaving =
@@ -54,15 +70,15 @@ record KeptStops(List<ServiceSpec> specs, Set<String> byHand, Map<String, Servic
                 old -> !staying.contains(old.nameOrEmpty()) && wanted.removes(old.nameOrEmpty()))
             .filter(old -> kept.keeps(old) || Stopped.isByReset(old))
             .toList();
-    Map<String, ServiceSpec> renamed = new HashMap<>();
+    Map<String, ServiceSpec> former = new HashMap<>(kept.former);
     for (ServiceSpec spec : wanted.services()) {
       if (stack.service(spec.nameOrEmpty()).isEmpty()) {
         leaving.stream()
             .filter(old -> isLike(old, spec))
-            .forEach(old -> renamed.put(spec.nameOrEmpty(), old));
+            .forEach(old -> former.put(spec.nameOrEmpty(), old));
       }
     }
-    return new KeptStops(kept.specs, kept.byHand, renamed);
+    return new KeptStops(kept.specs, kept.byHand, former);
   }
 
   private static boolean isLike(ServiceSpec old, ServiceSpec next) {
@@ -76,12 +92,12 @@ record KeptStops(List<ServiceSpec> specs, Set<String> byHand, Map<String, Servic
   }
 
   boolean keeps(ServiceSpec spec) {
-    return byHand.contains(spec.nameOrEmpty()) || renamed.containsKey(spec.nameOrEmpty());
+    return byHand.contains(spec.nameOrEmpty()) || former.containsKey(spec.nameOrEmpty());
   }
 
   /** For a service that it keeps. */
   ServiceSpec stop(ServiceSpec spec) {
-    ServiceSpec old = renamed.get(spec.nameOrEmpty());
+    ServiceSpec old = former.get(spec.nameOrEmpty());
     return old != null && Stopped.isByReset(old)
         ? Stopped.stopForReset(spec, Stopped.resetData(old))
         : Stopped.stop(spec);

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.rules.write.Cause;
 import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.data.Recoveries;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.RejectedException;
@@ -58,13 +59,13 @@ public enum StackSwitch {
     for (Service service : asked) {
       Optional<Service> kept = this == STOP ? Optional.empty() : reset.blockerOf(service);
       if (kept.isPresent() && (!named.isEmpty() || asked.stream().allMatch(reset::blocks))) {
-        List<String> blockers =
-            asked.stream()
-                .flatMap(one -> reset.blockerOf(one).stream())
-                .map(Service::name)
-                .distinct()
-                .toList();
-        throw RejectedException.badParameter(Stopped.resetAdvice(stack.name(), blockers));
+        List<Service> blockers =
+            asked.stream().flatMap(one -> reset.blockerOf(one).stream()).distinct().toList();
+        throw RejectedException.badParameter(
+            Recoveries.advice(stack.state(), blockers)
+                .orElse(
+                    Stopped.resetAdvice(
+                        stack.name(), blockers.stream().map(Service::name).toList())));
       }
       if (kept.isEmpty() && !service.isOneOff()) {
         chosen.put(service.name(), service);

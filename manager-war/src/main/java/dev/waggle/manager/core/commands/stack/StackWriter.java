@@ -13,6 +13,7 @@ import dev.waggle.manager.core.rules.network.DefaultEncryption;
 import dev.waggle.manager.core.rules.text.SpecDifference;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.data.Recoveries;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.NodeNames;
 import dev.waggle.model.meta.Words;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -93,10 +95,14 @@ record StackWriter(
         new PlanDataSection(before, new Stack(draft.state(), before.name()), wanted, obstacles);
     writer.notes.addAll(lines.notes());
     writer.notes.addAll(data.sharingNotes());
+    // A start by hand would meet the empty data, also that of a deferred migration.
+    Optional<String> recovery = Recoveries.advice(draft.state(), after.services());
+    recovery.ifPresent(advice -> writer.notes.add(Note.warning(advice).asAdvice()));
+    Predicate<ServiceSpec> mayStart = recovery.isPresent() ? Stopped::isByHand : Stopped::is;
     List<String> stopped =
         wanted.services().stream()
             .map(ServiceSpec::nameOrEmpty)
-            .filter(name -> after.service(name).filter(one -> Stopped.is(one.spec())).isPresent())
+            .filter(name -> after.service(name).map(Service::spec).filter(mayStart).isPresent())
             .sorted()
             .toList();
     if (!stopped.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.oneoff;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.rules.write.Cause;
 import dev.waggle.manager.core.rules.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
@@ -222,6 +223,13 @@ public final class Recoverer implements Decider {
       if (service != null && !edit.apply(service.spec()).equals(service.spec())) {
         SpecWrite.of(Cause.STOP_OR_START, draft, context, service, edit.apply(service.spec()))
             .store();
+        if (!Stopped.is(edit.apply(service.spec()))) {
+          // A deploy defers the migrations of what is stopped.
+          Stack.migrationsOf(draft.state(), service)
+              .map(Service::name)
+              .forEach(job ->
+                  change(job, spec -> Stopped.isDeferred(spec) ? Stopped.start(spec) : spec));
+        }
         // No further write is coming, so no service needs to wait for one.
         draft.state().services().stream()
             .filter(one -> one.stack().equals(service.stack()) && !one.isOneOff())

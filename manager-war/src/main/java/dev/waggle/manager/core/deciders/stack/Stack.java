@@ -83,6 +83,13 @@ public record Stack(ClusterState state, String name) {
     return List.copyOf(found.values());
   }
 
+  /** The jobs without a schedule that the service waits for, also through others of its stack. */
+  public static Stream<Service> migrationsOf(ClusterState state, Service service) {
+    return service.stack().stream()
+        .flatMap(stack -> new Stack(state, stack).withDependencies(service.name()).stream())
+        .filter(one -> one.isUnscheduledJob() && !one.id().equals(service.id()));
+  }
+
   public boolean owns(Map<String, String> labels) {
     return name.equals(labels.get(Labels.STACK));
   }

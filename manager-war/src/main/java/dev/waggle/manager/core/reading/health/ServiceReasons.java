@@ -5,9 +5,11 @@ import dev.waggle.manager.core.rules.diagnosis.Attempt;
 import dev.waggle.manager.core.rules.diagnosis.Diagnosis;
 import dev.waggle.manager.core.rules.diagnosis.Replicas;
 import dev.waggle.manager.core.rules.text.Texts;
+import dev.waggle.manager.core.state.data.Recoveries;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.policy.DataCommands;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.task.ExitMessages;
 import java.util.Comparator;
@@ -34,7 +36,12 @@ final class ServiceReasons {
 
   Optional<String> text() {
     if (Stopped.isByReset(service.service().spec())) {
-      return Optional.of("A reset of its data has stopped it. Restore that before you start it.");
+      return Optional.of(
+          Recoveries.holding(swarmHealth.state(), service.service().spec())
+              .map(one ->
+                  "It stays stopped until its data is restored. Follow or repeat that with \"%s\"."
+                      .formatted(DataCommands.recover(one.node())))
+              .orElse("A reset of its data has stopped it. Restore that before you start it."));
     }
     if (service.isStopped()) {
       return Optional.of("It stays stopped until it is started or deployed.");

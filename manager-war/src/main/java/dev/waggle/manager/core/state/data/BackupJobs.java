@@ -8,6 +8,7 @@ import dev.waggle.model.policy.DatabaseServer;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -35,7 +36,12 @@ public final class BackupJobs {
       return job.files().map(mount -> sourceOf(service, mount));
     }
 
-    /** Whether a restore brings all of this data back. */
+    /** The directory of the volume to which a files job is limited. */
+    public Optional<String> subpath() {
+      return job.files().flatMap(Mount::volumeOptions).flatMap(VolumeOptions::subpath);
+    }
+
+    /** Whether a restore brings this data back: all of it, or its {@link #subpath}. */
     public boolean saves(LocalData data) {
       return source().filter(source -> LocalData.isWithin(data.source(), source)).isPresent()
           || server.filter(database -> isFilesOf(database, data)).isPresent();

@@ -179,6 +179,10 @@ public final class DataConsent {
           return Optional.of(loss.refusal(note(loss).format(), names()));
         }
       }
+      Optional<String> recovery = Recoveries.advice(before.state(), stoppedByReset);
+      if (recovery.isPresent()) {
+        return Optional.of("nothing was changed, because " + recovery.get());
+      }
       return Optional.of(
           "a reset has stopped %s, so nothing was changed. Once the data is restored, run \"waggle stack start --stack %s %s\", or %s"
               .formatted(

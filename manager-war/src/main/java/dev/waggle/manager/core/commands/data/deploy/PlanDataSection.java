@@ -202,8 +202,12 @@ public final class PlanDataSection {
   private Optional<String> backup(LocalData data) {
     List<String> jobs =
         backups.saving(data).stream()
-            .map(BackupJobs.Saver::service)
-            .map(job -> after.shortName(job.name()) + " (" + schedule(job.spec()) + ")")
+            .map(saver ->
+                "%s (%s%s)"
+                    .formatted(
+                        after.shortName(saver.service().name()),
+                        schedule(saver.service().spec()),
+                        saver.subpath().map(path -> ", only the subpath " + path).orElse("")))
             .toList();
     return Optional.of(
         jobs.isEmpty() ? "no backup" : Printable.line("saved by " + Words.names(jobs)));

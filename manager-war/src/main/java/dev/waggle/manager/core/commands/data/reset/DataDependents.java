@@ -97,6 +97,10 @@ final class DataDependents {
     return applications().stream().filter(this::stores).toList();
   }
 
+  boolean includes(Service service) {
+    return met.containsKey(service.name());
+  }
+
   /** Whether nothing uses the data, or only a member that copies it from the others. */
   boolean isEmpty() {
     return met.isEmpty();

@@ -107,10 +107,12 @@ public final class NodeRecovery {
         .orThrow();
     ClusterState state = draft.state();
     Node node = state.nodes().get(plan.nodeId()).orElseThrow();
-    DataReset.applyAll(LostNodeReset.resetsOf(state, node), draft, context);
+    List<DataReset> resets = LostNodeReset.resetsOf(state, node);
+    DataReset.applyAll(resets, draft, context);
     long epoch = state.cluster().orElseThrow().bookkeeping().epoch();
     // A database may need files to start. Where two jobs overlap, the newer snapshot must win.
-    return chosen
+    return new LostMigrations(draft, context, chosen)
+        .stop(resets)
         .withBegun(Optional.of(new Recovery.Begin(context.wallClock(), epoch)))
         .withRestores(
             chosen.restores().stream()

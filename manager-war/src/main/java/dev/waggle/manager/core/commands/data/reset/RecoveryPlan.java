@@ -103,7 +103,10 @@ final class RecoveryPlan {
         List.copyOf(stacks));
   }
 
-  /** A restore replaces all that its job saves, so none of that may be alive on another node. */
+  /**
+   * A restore replaces all that its job saves, so none of that may be alive on another node. A
+   * subpath is not the whole volume, and an engine does not mount one that the new volume lacks.
+   */
   private Optional<Restore> restore(Saver saver) {
     Service target = saver.server().orElse(saver.service());
     List<LocalData> saved =
@@ -115,7 +118,9 @@ final class RecoveryPlan {
     boolean isAllLost =
         saver.job().isDatabase()
             ? !saved.isEmpty() && Stopped.replicas(target.spec()) <= 1
-            : saved.stream().anyMatch(data -> saver.source().equals(Optional.of(data.source())));
+            : saver.subpath().isEmpty()
+                && saved.stream()
+                    .anyMatch(data -> saver.source().equals(Optional.of(data.source())));
     return isAllLost
         ? Optional.of(
             new Restore(

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.manager.core.commands.data.deploy.MovedProject;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.service.OneOffCommands;
+import dev.waggle.manager.core.commands.service.ServiceAdjustment;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.stack.StackSwitch;
+import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.reading.health.RuntimeFacts;
+import dev.waggle.manager.core.reading.health.SwarmHealth;
 import dev.waggle.manager.core.state.data.NodePins;
 import dev.waggle.manager.core.state.data.Recoveries;
 import dev.waggle.manager.core.state.decision.Command;
@@ -23,6 +27,7 @@ import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Stopped;
+import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.stack.RunRequestBuilder;
 import dev.waggle.model.stack.ServiceNames;
@@ -57,7 +62,14 @@ class NodeRecoveryTest extends MovedProject {
       "files: {image: b, environment: {BACKUP_KIND: files}, volumes: ['media:/data'], " + CRON;
   private static final String MAIL = "mail: {image: web, volumes: ['media:/media'], " + CRON;
 
+  private static final String APP =
+      "app: {image: app, depends_on: {migrate: {condition: service_completed_successfully}}}";
+  private static final String MIGRATE =
+      "migrate: {image: app, depends_on: [db], deploy: {mode: replicated-job}}";
+  private static final String IMPORT = MIGRATE.replace("migrate", "import");
+
   private String lost = "n2";
+  private Instant savedAt = Instant.EPOCH;
 
   private void deployOnOneNode(String... services) {
     disks.fill("shop_data", "n2");
@@ -92,7 +104,7 @@ class NodeRecoveryTest extends MovedProject {
     Map<String, Snapshot> snapshots = new TreeMap<>();
     recovery()
         .restores()
-        .forEach(one -> snapshots.put(one.job().service(), new Snapshot(ID, Instant.EPOCH)));
+        .forEach(one -> snapshots.put(one.job().service(), new Snapshot(ID, savedAt)));
     return new Recovery.Request(lost, recovery().check(), snapshots, List.of(useData));
   }
 
@@ -271,6 +283,163 @@ class NodeRecoveryTest extends MovedProject {
 
     end("backup", TaskState.COMPLETE);
     assertThat(deploy(PG, WORKER, BACKUP).changes()).isEmpty();
+  }
+
+  private void finish(String job, TaskState how) {
+    List<Task> tasks = world.running("shop_" + job);
+    assertThat(tasks).as(job).hasSize(1);
+    world.end(tasks, how);
+    settle();
+  }
+
+  /** The snapshot is taken that long after the jobs. */
+  private void migrateAndLose(Duration untilSnapshot) {
+    deployOnOneNode(PG, APP, MIGRATE, IMPORT, BACKUP);
+    settle();
+    finish("migrate", TaskState.COMPLETE);
+    finish("import", TaskState.COMPLETE);
+    savedAt = world.now().wallClock().plus(untilSnapshot);
+    lose("n2");
+  }
+
+  private void assertMigratesBetweenRestoreAndStart() {
+    assertThat(nodesOf("migrate")).isEmpty();
+    end("backup", TaskState.COMPLETE);
+    assertThat(nodesOf("app")).isEmpty();
+    finish("migrate", TaskState.COMPLETE);
+    assertThat(nodesOf("app")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-10, 10}) // an older job dates its snapshot after the dump
+  void a_migration_that_the_snapshot_may_lack_runs_again(int minutes) {
+    migrateAndLose(Duration.ofMinutes(minutes));
+    recover();
+    assertThat(recovery().awaited()).extracting(one -> one.service()).contains("shop_migrate");
+    assertMigratesBetweenRestoreAndStart();
+    assertThat(nodesOf("import")).isEmpty();
+    assertThat(deploy(PG, APP, MIGRATE, IMPORT, BACKUP).changes()).isEmpty();
+  }
+
+  @Test
+  void a_migration_that_the_snapshot_has_is_left_alone() {
+    migrateAndLose(Duration.ofDays(2));
+    recover();
+    end("backup", TaskState.COMPLETE);
+    assertThat(nodesOf("migrate")).isEmpty();
+    assertThat(nodesOf("app")).hasSize(1);
+  }
+
+  @Test
+  void a_migration_that_was_deployed_during_the_outage_waits_for_the_restore() {
+    migrateAndLose(Duration.ofDays(2));
+    deploy(PG, APP.replace("image: app", "image: b"), MIGRATE.replace("app", "b"), BACKUP);
+    settle();
+    recover();
+    assertThat(nodesOf("migrate")).isEmpty();
+    end("backup", TaskState.COMPLETE);
+    assertThat(imagesOfApp()).as("as in any deploy, the old release serves").containsOnly("app");
+    finish("migrate", TaskState.COMPLETE);
+    world.pass(60);
+    assertThat(imagesOfApp()).containsOnly("b");
+  }
+
+  private List<String> imagesOfApp() {
+    return world.running("shop_app").stream()
+        .map(task ->
+            world
+                .state()
+                .templateOf(task)
+                .containerOrEmpty()
+                .image()
+                .orElseThrow()
+                .split(":", -1)[0])
+        .toList();
+  }
+
+  @Test
+  void a_migration_that_fails_keeps_the_application_from_the_data() {
+    migrateAndLose(Duration.ZERO);
+    recover();
+    end("backup", TaskState.COMPLETE);
+    for (int i = 0; i < 20 && !nodesOf("migrate").isEmpty(); i++) {
+      finish("migrate", TaskState.FAILED);
+    }
+    assertThat(nodesOf("app")).isEmpty();
+    assertThat(StackReport.rollout(shop.stack(), world.stored("shop_migrate")).progress().state())
+        .isEqualTo(Rollout.FAILED);
+  }
+
+  @Test
+  void the_migration_of_what_a_person_had_stopped_runs_at_its_start() {
+    migrateAndLose(Duration.ZERO);
+    type(StackSwitch.STOP, "shop_app");
+    recover();
+    end("backup", TaskState.COMPLETE);
+    assertThat(nodesOf("migrate")).isEmpty();
+    world.submit(
+        new ServiceAdjustment(Optional.of(1L), Optional.empty(), false, Optional.empty(), true)
+            .command("shop_app"));
+    settle();
+    finish("migrate", TaskState.COMPLETE);
+    assertThat(nodesOf("app")).hasSize(1);
+  }
+
+  @Test
+  void a_job_that_the_database_waits_for_is_no_migration() {
+    String db =
+        OPEN_PG.replace(
+            "volumes:", "depends_on: {own: {condition: service_completed_successfully}}, volumes:");
+    deployOnOneNode(db, "own: {image: o, deploy: {mode: replicated-job}}", WEB, BACKUP, FILES);
+    settle();
+    finish("own", TaskState.COMPLETE);
+    lose("n2");
+    recover();
+    end("backup", TaskState.COMPLETE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void a_deploy_can_mend_a_failed_restore_and_starts_nothing(int days) {
+    migrateAndLose(Duration.ofDays(days));
+    recover();
+    end("backup", TaskState.FAILED);
+    useData = days == 0 ? List.of() : List.of("shop_data");
+    String[] mended = {PG, APP, MIGRATE, IMPORT, BACKUP.replace("image: b", "image: mended")};
+    assertThat(deploy(mended).notes().toString())
+        .contains("recover --node n2")
+        .doesNotContain("stack start");
+    type(StackSwitch.START, "shop_db");
+    assertThat(List.of("app", "migrate", "import")).allMatch(name -> nodesOf(name).isEmpty());
+
+    recover();
+    assertThat(world.stored(restore("backup").run().orElseThrow()).spec().imageOrEmpty())
+        .contains("mended");
+    assertMigratesBetweenRestoreAndStart();
+    assertThat(nodesOf("import")).isEmpty();
+  }
+
+  @Test
+  void what_a_recovery_has_stopped_names_its_command() {
+    begin(PG, WORKER, BACKUP);
+    String command = "waggle volume recover --node n2";
+    assertThat(new SwarmHealth(world.state(), RuntimeFacts.NONE).service("shop_worker").why())
+        .hasValueSatisfying(why -> assertThat(why).contains(command));
+    assertThatThrownBy(() -> type(StackSwitch.RESTART, "shop_worker"))
+        .hasMessageContaining(command);
+    byHand("restore");
+    settle();
+    assertThatThrownBy(() -> deploy(PG, WORKER, BACKUP)).hasMessageContaining(command);
+  }
+
+  @Test
+  void a_job_with_a_subpath_is_no_backup_of_the_volume() {
+    String part = "{type: volume, source: media, target: /data, volume: {subpath: a}}";
+    String[] services = {PG, WEB, BACKUP, FILES.replace("'media:/data'", part)};
+    deployOnOneNode(services);
+    assertThat(deploy(services).data().toString()).contains("only the subpath a");
+    lose("n2");
+    assertThatThrownBy(this::recover).hasMessageEndingWith("--use-data shop_media");
   }
 
   @Test
