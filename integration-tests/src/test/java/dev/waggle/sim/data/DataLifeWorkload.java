@@ -227,6 +227,7 @@ final class DataLifeWorkload {
     remedies.createDirectories();
     world.pass(Budgets.SESSION);
     world.invariants().require(changes.deployShop(), "the shop " + DOES_NOT_RUN + ": no deploy");
+    remedies.scaleUp();
     world
         .invariants()
         .require(

@@ -14,6 +14,7 @@ import dev.waggle.model.api.VolumeReset;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Stopped;
 import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.check.PinChecks;
 import dev.waggle.sim.data.Machine.Membership;
@@ -97,6 +98,15 @@ record Remedies(Operator operator, Fleet fleet, RowChecks rows, Set<Situation> r
           && rows.isAmbiguous(source)
           && !RestoreHold.isActive(world().state())) {
         pin(LocalData.named(source));
+      }
+    }
+  }
+
+  /** The last step of moving a pin. A deploy leaves a service stopped that was scaled to 0. */
+  void scaleUp() {
+    for (Service service : world().state().services()) {
+      if (Stopped.isByHand(service.spec())) {
+        operator.scale(service.name(), Stopped.replicas(service.spec()));
       }
     }
   }
