@@ -61,7 +61,7 @@ public abstract class SwitchCommand extends StackCommand.WithTimeout {
       ServiceSpec spec = service.spec();
       return !spec.isJob()
           && !Stopped.is(spec)
-          && !(spec.isReplicated() && spec.replicas() == 0)
+          && !spec.isScaledToZero()
           && !spec.taskTemplateOrEmpty().containerOrEmpty().readOnly().orElse(false);
     }
   }

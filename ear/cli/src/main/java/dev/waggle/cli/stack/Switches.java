@@ -165,7 +165,7 @@ public record Switches(String stack, StackApi api, Terminal terminal, List<Strin
 
   /** Says what a converged service may hide. */
   private boolean hasFailed(Service service, List<UpdateStatus> earlier) {
-    if (service.spec().isReplicated() && service.spec().replicas() == 0) {
+    if (service.spec().isScaledToZero()) {
       terminal.printErr(service.name() + " has 0 replicas: a deploy gives it those of its file");
       return false;
     }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The plan of {@code waggle volume recover}, or how far it has come. The cluster stores it, so that
@@ -145,6 +146,13 @@ public record Recovery(
 
   public List<Restore> restoresOf(String name) {
     return restores.stream().filter(one -> one.data().contains(name)).toList();
+  }
+
+  /** The services that are stopped for the data of this restore. */
+  public Stream<String> stoppedFor(Restore restore) {
+    return data.stream()
+        .filter(one -> restore.data().contains(one.name()))
+        .flatMap(one -> one.stopped().stream());
   }
 
   /** The data that is not back yet, and for which the service is stopped. */

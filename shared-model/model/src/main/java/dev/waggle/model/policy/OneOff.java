@@ -55,4 +55,9 @@ public final class OneOff {
         .filter(size -> size.matches("\\d{1,4} \\d{1,4}"))
         .map(size -> Stream.of(size.split(" ")).map(Integer::valueOf).toList());
   }
+
+  /** The name of a run of the service. A name has at most 63 characters. */
+  public static String name(String service, String id) {
+    return "%.50s-run-%.8s".formatted(service, id);
+  }
 }

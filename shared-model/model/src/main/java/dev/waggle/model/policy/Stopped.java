@@ -48,7 +48,7 @@ public final class Stopped {
 
   /** A service with 0 replicas stays as it is. A job's run is for the caller to end. */
   public static ServiceSpec stop(ServiceSpec spec) {
-    if (is(spec) || (spec.isReplicated() && spec.replicas() == 0)) {
+    if (is(spec) || spec.isScaledToZero()) {
       return spec;
     }
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());

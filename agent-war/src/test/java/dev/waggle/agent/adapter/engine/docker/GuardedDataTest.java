@@ -107,12 +107,7 @@ class GuardedDataTest {
     AssignedTask task = TestTasks.assigned(1, TaskState.RUNNING, ContainerSpec.of("db"));
     String tmp = AnonymousVolumes.name(task.serviceName(), task.task().slot(), "/tmp");
     engine.answers("GET /volumes/" + tmp, 404, "{}");
-    Mount written =
-        MountBuilder.builder()
-            .type(Optional.of("volume"))
-            .target(Optional.of("/tmp"))
-            .extra(Extra.NONE)
-            .build();
+    Mount written = anonymous("/tmp");
 
     assertThat(kept(List.of(), List.of())).singleElement().asString().contains(".db-");
     assertThat(kept(List.of(), List.of(tmp))).as("pinned").contains(tmp);
@@ -151,17 +146,20 @@ class GuardedDataTest {
         .matches(name -> AnonymousVolumes.isOfSlot(name, "web", 0));
   }
 
+  private static Mount anonymous(String target) {
+    return MountBuilder.builder()
+        .type(Optional.of("volume"))
+        .target(Optional.of(target))
+        .extra(Extra.NONE)
+        .build();
+  }
+
   private List<String> keptOn(String node, boolean sharesEngine) {
     engine.answers(
         "GET /images/db:latest/json",
         200,
         "{\"Config\":{\"Volumes\":{\"/certs\":{},\"/var/cache/nginx\":{},\"/tmp\":{}}}}");
-    Mount modules =
-        MountBuilder.builder()
-            .type(Optional.of("volume"))
-            .target(Optional.of("/app/node_modules/"))
-            .extra(Extra.NONE)
-            .build();
+    Mount modules = anonymous("/app/node_modules/");
     AssignedTask task =
         TestTasks.assigned(
             0, TaskState.RUNNING, ContainerSpec.of("db").withMounts(List.of(modules)));

@@ -47,16 +47,6 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
     }
   }
 
-  /** A run of the service with these arguments, and without input. */
-  public static RunRequest request(String service, String... command) {
-    return RunRequest.of(service, command);
-  }
-
-  /** Shows the run's output, and returns its exit status. */
-  public int run(RunRequest request) {
-    return runOf(request).run(terminal);
-  }
-
   /**
    * Returns the newest complete snapshot, if there is one. Fails if the list cannot be read.
    *
@@ -97,7 +87,7 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
   /** Loads a snapshot of the job into another stack, and returns the exit status. */
   public int copy(String target, CopyRequest copy, String job, String snapshot) {
     return new OneOffRun(
-            request(job),
+            RunRequest.of(job),
             name -> api.plan(target, "restore/run", new CopyRequest.Run(name, copy, job, snapshot)),
             api,
             terminal,
@@ -120,7 +110,7 @@ public record BackupRuns(StackApi api, Terminal terminal, Polling polling) {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int status =
         runOf(
-                request(job)
+                RunRequest.of(job)
                     .withCommand(Stream.concat(Stream.of("restic", "--no-lock"), words).toList())
                     .withWithoutData(Optional.of(true)))
             .within(isList ? Optional.of(LIST_TIMEOUT) : Optional.empty())

@@ -10,6 +10,7 @@ import dev.waggle.cli.stack.api.StackApi;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.FrozenText;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.stack.FileRunRequest;
 import dev.waggle.model.stack.RunRequest;
 import dev.waggle.model.task.TaskState;
@@ -77,8 +78,8 @@ final class OneOffRun {
     this.api = api;
     this.terminal = terminal;
     this.polling = polling;
-    // Chosen here, so that a repeated request creates no second job. A name has 63 characters.
-    name = "%.50s-run-%.8s".formatted(request.service(), UUID.randomUUID());
+    // Chosen here, so that a repeated request creates no second job.
+    name = OneOff.name(request.service(), UUID.randomUUID().toString());
   }
 
   /** Ends the command with a failure if it runs longer. */

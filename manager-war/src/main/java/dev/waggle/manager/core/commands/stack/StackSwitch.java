@@ -122,7 +122,7 @@ public enum StackSwitch {
 
   private static void requireReplicas(Service service, Service needed) {
     ServiceSpec spec = Stopped.start(needed.spec());
-    if (spec.isReplicated() && spec.replicas() == 0) {
+    if (spec.isScaledToZero()) {
       throw RejectedException.badParameter(
           "%s would wait for %s, which was scaled to 0: scale that up"
               .formatted(service.name(), needed.name()));

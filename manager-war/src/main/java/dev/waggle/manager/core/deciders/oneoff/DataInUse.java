@@ -31,9 +31,8 @@ record DataInUse(ClusterState state, Recovery recovery, Restore restore) {
     if (state.nodes().get(recovery.nodeId()).filter(this::hasPin).isPresent()) {
       return Optional.of("it is pinned to " + recovery.node() + " again");
     }
-    return recovery.data().stream()
-        .filter(data -> restore.data().contains(data.name()))
-        .flatMap(data -> data.stopped().stream())
+    return recovery
+        .stoppedFor(restore)
         .filter(name -> state.serviceNamed(name).filter(this::keepsAway).isEmpty())
         .filter(name -> !name.equals(restore.job().service()))
         .map(name -> name + " was started or removed")

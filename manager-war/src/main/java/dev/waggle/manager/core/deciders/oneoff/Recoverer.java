@@ -21,6 +21,7 @@ import dev.waggle.model.api.Recovery.Step;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.OneOff;
 import dev.waggle.model.policy.Stopped;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
@@ -30,7 +31,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Restores the data of lost nodes, and starts each service when all of its data is back. It needs
@@ -110,7 +110,7 @@ public final class Recoverer implements Decider {
         boolean comesFirst =
             !Collections.disjoint(other.data(), restore.data())
                 || (other.server().isEmpty()
-                    && stoppedFor(other).anyMatch(restore.server().orElse("")::equals));
+                    && recovery.stoppedFor(other).anyMatch(restore.server().orElse("")::equals));
         if (comesFirst && other.step() != Step.RESTORED) {
           return other.step().isActive()
               ? restore
@@ -140,7 +140,8 @@ public final class Recoverer implements Decider {
         }
       }
       // A task that is still stopping may write.
-      if (stoppedFor(restore)
+      if (recovery
+          .stoppedFor(restore)
           .flatMap(name -> state.serviceNamed(name).stream())
           .filter(one -> Stopped.is(one.spec()))
           .flatMap(one -> state.streamTasksOf(one.id()))
@@ -148,7 +149,7 @@ public final class Recoverer implements Decider {
         return restore;
       }
       Service job = require(restore.job().service());
-      String name = "%.50s-run-%.8s".formatted(job.name(), context.freshId());
+      String name = OneOff.name(job.name(), context.freshId());
       ServiceSpec spec =
           OneOffSpec.detached(state, TaskFactory.started(job), name, restore.command());
       Optional<String> writers = FilesRestore.refusal(state, spec);
@@ -188,7 +189,7 @@ public final class Recoverer implements Decider {
     private Restore fail(Restore restore, String why) {
       restore
           .server()
-          .filter(name -> stoppedFor(restore).anyMatch(name::equals))
+          .filter(name -> recovery.stoppedFor(restore).anyMatch(name::equals))
           .ifPresent(name -> change(name, spec -> Stopped.stopForReset(spec, restore.data())));
       return restore.at(Step.FAILED, why);
     }
@@ -204,12 +205,6 @@ public final class Recoverer implements Decider {
       return data.asBack();
     }
 
-    private Stream<String> stoppedFor(Restore restore) {
-      return recovery.data().stream()
-          .filter(data -> restore.data().contains(data.name()))
-          .flatMap(data -> data.stopped().stream());
-    }
-
     private Service require(String name) {
       return draft
           .state()
@@ -220,10 +215,13 @@ public final class Recoverer implements Decider {
     /** A service whose start is refused stays stopped, and the client says so. */
     private void change(String name, UnaryOperator<ServiceSpec> edit) {
       Service service = draft.state().serviceNamed(name).orElse(null);
-      if (service != null && !edit.apply(service.spec()).equals(service.spec())) {
-        SpecWrite.of(Cause.STOP_OR_START, draft, context, service, edit.apply(service.spec()))
-            .store();
-        if (!Stopped.is(edit.apply(service.spec()))) {
+      if (service == null) {
+        return;
+      }
+      ServiceSpec edited = edit.apply(service.spec());
+      if (!edited.equals(service.spec())) {
+        SpecWrite.of(Cause.STOP_OR_START, draft, context, service, edited).store();
+        if (!Stopped.is(edited)) {
           // A deploy defers the migrations of what is stopped.
           Stack.migrationsOf(draft.state(), service)
               .map(Service::name)

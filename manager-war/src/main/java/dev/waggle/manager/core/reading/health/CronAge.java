@@ -44,6 +44,6 @@ public record CronAge(ClusterState state, Service job) {
             .allMatch(other ->
                 Stopped.is(other.spec())
                     || other.isUnscheduledJob()
-                    || (other.spec().isReplicated() && other.spec().replicas() == 0));
+                    || other.spec().isScaledToZero());
   }
 }

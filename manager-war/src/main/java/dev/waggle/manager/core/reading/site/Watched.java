@@ -237,7 +237,7 @@ public final class Watched {
   }
 
   static boolean isStopped(ServiceSpec spec) {
-    return Stopped.is(spec) || (spec.isReplicated() && spec.replicas() == 0);
+    return Stopped.is(spec) || spec.isScaledToZero();
   }
 
   boolean isChecked() {

@@ -137,7 +137,7 @@ public final class NodePins {
   private static boolean isOfScaledToZero(ClusterState state, String key) {
     return state.servicesWithPolicies().stream()
         .map(Service::spec)
-        .filter(spec -> spec.isReplicated() && spec.replicas() == 0)
+        .filter(ServiceSpec::isScaledToZero)
         .anyMatch(spec ->
             AnonymousVolumes.serviceOf(key).equals(spec.name())
                 || DataClaims.mounted(spec).stream().anyMatch(data -> data.key().equals(key)));

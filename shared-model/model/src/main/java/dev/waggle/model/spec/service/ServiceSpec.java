@@ -69,6 +69,10 @@ public record ServiceSpec(
     return modeOrDefault() instanceof ServiceMode.Replicated;
   }
 
+  public boolean isScaledToZero() {
+    return isReplicated() && replicas() == 0;
+  }
+
   public boolean isGlobal() {
     return modeOrDefault() instanceof ServiceMode.Global;
   }

@@ -164,7 +164,7 @@ public final class BackupCopy {
           "%s must run for its database, and stop for its volume: copy them one at a time, by name",
           server.name());
       require(
-          !Stopped.is(server.spec()) && !isIdle(server),
+          !Stopped.is(server.spec()) && !server.spec().isScaledToZero(),
           "%s is stopped, and the data is loaded through it: run \"waggle stack start --stack %s %s\"",
           server.name(),
           into.name(),
@@ -217,7 +217,9 @@ public final class BackupCopy {
         .filter(one -> !CopyPart.isDatabase(one) || writesTo(one, parts.stream()))
         .filter(one ->
             Stopped.isByReset(one.spec())
-                || !(Stopped.is(one.spec()) || isIdle(one) || one.isUnscheduledJob()))
+                || !(Stopped.is(one.spec())
+                    || one.spec().isScaledToZero()
+                    || one.isUnscheduledJob()))
         .toList();
   }
 
@@ -227,10 +229,6 @@ public final class BackupCopy {
         .anyMatch(own ->
             DataUse.writes(service.spec()).stream()
                 .anyMatch(write -> LocalData.overlap(own, write.data())));
-  }
-
-  private static boolean isIdle(Service service) {
-    return service.spec().isReplicated() && service.spec().replicas() == 0;
   }
 
   /** Stops and marks all applications at once. */

@@ -21,7 +21,6 @@ import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.stack.DataHistory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -79,13 +78,13 @@ record CopyPart(
 
   private static CopyPart files(Saver saver, Service user, Mount mount) {
     Mount saved = saver.job().files().orElseThrow();
-    Optional<String> subpath = saved.volumeOptions().flatMap(VolumeOptions::subpath);
+
     Mount data =
         mount
             .withSource(Optional.of(source(user, mount)))
             .withTarget(saved.target())
             .withReadOnly(Optional.empty())
-            .withVolumeOptions(mount.volumeOptions().map(own -> own.withSubpath(subpath)));
+            .withVolumeOptions(mount.volumeOptions().map(own -> own.withSubpath(saver.subpath())));
     ServiceSpec job = saver.service().spec();
     Map<String, String> labels = new TreeMap<>(job.labelsOrEmpty());
     labels.put(

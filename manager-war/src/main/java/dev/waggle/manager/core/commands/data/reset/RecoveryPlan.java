@@ -41,7 +41,7 @@ final class RecoveryPlan {
   private final Node node;
   private final VolumePins pins;
   private final List<Service> services;
-  final List<DataReset> resets;
+  private final List<DataReset> resets;
 
   RecoveryPlan(ClusterState state, Node node) {
     this.state = state;
@@ -158,7 +158,7 @@ final class RecoveryPlan {
     return Stopped.isByReset(spec)
         ? Recoveries.all(state).stream()
             .anyMatch(other -> !other.isDone() && other.keptStopped().contains(service.name()))
-        : Stopped.is(spec) || (spec.isReplicated() && spec.replicas() == 0);
+        : Stopped.is(spec) || spec.isScaledToZero();
   }
 
   /** A reset by hand has taken the pins. Success would say that their data is back. */
